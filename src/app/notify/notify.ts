@@ -2,6 +2,7 @@ import type { SinkSettings } from '#app/config/config.ts';
 import { type LeaseName, readDuration, readReminder, readSelector } from '#app/config/parsers.ts';
 import type { Session } from '#app/load/session.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
+import type { Lag } from '#core/model/lag.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import type { View } from '#health/notify/alerts.ts';
@@ -19,6 +20,7 @@ export interface NotifyRequest {
   readonly lease: LeaseName;
   readonly shard: Shard | undefined;
   readonly outcome: TickOutcome;
+  readonly lag: Lag | undefined;
   /** A failing sink of some namespaces is only a warning, if a sink without filters gets the same alerts. */
   readonly toleratesNamespaceOutage: boolean;
   readonly readHealth: () => Promise<{
@@ -42,6 +44,8 @@ const CLAIM_SECONDS = 8;
 const MAX_RETRY_SECONDS = 3600;
 /** One failure of a job that runs every 15 minutes leaves 30 minutes between two successes. */
 const CHAT_ALERT_AFTER = '35m';
+/** A shorter gap in the ticks does not restart a chat's wait. */
+const GAP_MINUTES = 15;
 
 function problem(what: string, isError: boolean, fix?: string): Diagnostic {
   return { code: 'NotificationFailed', severity: isError ? 'error' : 'warning', what, ...(fix && { fix }) };
@@ -58,7 +62,7 @@ function routeOf({ namespaces, selector }: SinkSettings): View['isRouted'] {
   return ({ key, labels }) => namespaces?.includes(key.namespace) !== false && matches?.(labels) !== false;
 }
 
-async function planSinks({ session, outcome, readHealth }: NotifyRequest, { state }: StateFile) {
+async function planSinks({ session, outcome, lag, readHealth }: NotifyRequest, { state }: StateFile) {
   const { now, options, config } = session;
   const { sinks = [], remindAfter = '24h', alertAfter } = config.notifications ?? {};
   const { health, complete } = await readHealth();
@@ -70,18 +74,20 @@ async function planSinks({ session, outcome, readHealth }: NotifyRequest, { stat
       isListed && (options.namespace ?? namespace) === namespace,
     bytes: MAX_ALERT_STATE_BYTES / sinks.length,
   };
+  const followsGap = (lag?.missedMinutes ?? 0) >= GAP_MINUTES;
   const planned = sinks.map((sink) => {
     const isChat = sink.type !== 'alertmanager' && sink.type !== 'webhook';
     const policy = {
       repeats: sink.type === 'alertmanager',
       remindSeconds: readReminder(sink.remindAfter ?? remindAfter),
-      collects: isChat,
+      isChat,
     };
     const wait = sink.alertAfter ?? alertAfter ?? (isChat ? CHAT_ALERT_AFTER : '0s');
     const ofSink = {
       ...view,
       isRouted: routeOf(sink),
       alertAfter: readDuration(wait),
+      resumedAt: isChat && followsGap ? now : undefined,
       labelKeys: sink.labels,
     };
     const before = state.sinks.get(sink.name) ?? { alerts: [] };

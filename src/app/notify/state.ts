@@ -48,11 +48,29 @@ function packLosses(alerts: readonly Alert[]): Record<number, Instant> | undefin
   return losses.length > 0 ? Object.fromEntries(losses) : undefined;
 }
 
+/** Each time with the indexes of its alerts. Many alerts share a time, so this fits into the spare bytes of an open alert. */
+type SharedTimes = readonly (readonly [Instant, readonly number[]])[];
+
+function packTimes(times: readonly (Instant | undefined)[]): SharedTimes | undefined {
+  const groups = [...Map.groupBy(times.keys(), (index) => times[index])];
+  const packed = groups.flatMap(([at, indexes]) => (at === undefined ? [] : [[at, indexes] as const]));
+  return packed.length > 0 ? packed : undefined;
+}
+
+function timeAt(packed: SharedTimes | undefined, index: number): Instant | undefined {
+  return packed?.find(([, indexes]) => indexes.includes(index))?.[0];
+}
+
+function packPauses(pauses: SinkState['pauses'] = {}): SinkState['pauses'] {
+  return Object.keys(pauses).length > 0 ? pauses : undefined;
+}
+
 function encode({ sinks, sendingUntil, incompleteSince }: NotificationState): string {
   const used = [...sinks].filter(
-    ([, { alerts, failingSince, overflow }]) => alerts[0] ?? failingSince ?? overflow,
+    ([, { alerts, failingSince, overflow, pauses }]) =>
+      alerts[0] ?? failingSince ?? overflow ?? packPauses(pauses),
   );
-  const packed = used.map(([name, { alerts, remindedAt, overflow, failingSince, retryAt }]) => ({
+  const packed = used.map(([name, { alerts, remindedAt, overflow, failingSince, retryAt, pauses }]) => ({
     name,
     remindedAt,
     overflow,
@@ -60,6 +78,9 @@ function encode({ sinks, sendingUntil, incompleteSince }: NotificationState): st
     retryAt,
     alerts: alerts.map(pack),
     losses: packLosses(alerts),
+    resumed: packTimes(alerts.map(({ resumedAt }) => resumedAt)),
+    reminders: packTimes(alerts.map(({ reminderDueAt }) => reminderDueAt)),
+    pauses: packPauses(pauses),
   }));
   return JSON.stringify({ formatVersion: 1, sendingUntil, incompleteSince, sinks: packed });
 }
@@ -81,6 +102,7 @@ function decode(text: string): NotificationState | undefined {
     z.nullish(z.literal(1)),
     z.optional(z.record(z.string(), z.string())),
   ]);
+  const sharedTimes = z.optional(z.array(z.tuple([time, z.array(z.int())])));
   const sink = z.object({
     name: z.string(),
     remindedAt: maybe,
@@ -89,6 +111,9 @@ function decode(text: string): NotificationState | undefined {
     retryAt: maybe,
     alerts: z.array(alert),
     losses: z.optional(z.record(z.string(), time)),
+    resumed: sharedTimes,
+    reminders: sharedTimes,
+    pauses: z.optional(z.record(z.string(), time)),
   });
   const { data } = z
     .object({
@@ -110,8 +135,13 @@ function decode(text: string): NotificationState | undefined {
       hasChanged: changed === 1 || undefined,
     };
   }
-  const sinks = data?.sinks.map(({ name, losses, ...one }) => {
-    const alerts = one.alerts.map((packed, index) => ({ ...unpack(packed), latestLoss: losses?.[index] }));
+  const sinks = data?.sinks.map(({ name, losses, resumed, reminders, ...one }) => {
+    const alerts = one.alerts.map((packed, index) => ({
+      ...unpack(packed),
+      latestLoss: losses?.[index],
+      resumedAt: timeAt(resumed, index),
+      reminderDueAt: timeAt(reminders, index),
+    }));
     return [name, { ...one, alerts }] as const;
   });
   return data && { ...data, sinks: new Map(sinks) };

@@ -5,7 +5,7 @@ import type { Ports } from '#app/ports.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { asObject } from '#core/object/value-at.ts';
 import { instant } from '#core/time/instant.ts';
-import type { AlertEvent } from '#health/notify/outbox.ts';
+import type { AlertEvent } from '#health/notify/event.ts';
 import type { Notification } from '#health/render/notify/notification.ts';
 import { type BodyTemplate, templateVariables } from '#health/render/notify/templates.ts';
 

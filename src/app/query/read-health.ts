@@ -28,6 +28,7 @@ import { assessSchedule, type HealthInput, worstFirst } from '#health/status/ass
 import type { Evidence, ScheduleHealth } from '#health/status/health.ts';
 import { mayAwaitStaging, withStagingProblem } from '#health/status/staging.ts';
 import { POD } from '#kubernetes/api/resources.ts';
+import { DISK_ADVICE_ANNOTATION } from '#kubernetes/pods/disk-advice.ts';
 import { containersWithLogFallback, LOG_FALLBACK } from '#kubernetes/pods/pod-cause.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { ListOptions } from '#store/port.ts';
@@ -99,7 +100,9 @@ function completeObjects(listing: Listing, namespace: string): readonly KubeObje
 
 function compactPod(pod: KubeObject): KubeObject {
   const { apiVersion, kind, metadata, spec, status = null } = pod;
-  const { managedFields: _fields, annotations: _annotations, ...kept } = metadata;
+  const { managedFields: _fields, annotations, ...rest } = metadata;
+  const advice = annotations?.[DISK_ADVICE_ANNOTATION];
+  const kept = advice === undefined ? rest : { ...rest, annotations: { [DISK_ADVICE_ANNOTATION]: advice } };
   const { nodeName = null, schedulerName = null } = isObject(spec) ? spec : {};
   const containers = containersWithLogFallback(pod).map((name) => ({
     name,

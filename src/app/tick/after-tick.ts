@@ -143,7 +143,8 @@ export async function afterTick(
     const { notify } = await import('#app/notify/notify.ts');
     const what = 'notifications were not finished, because budgets.healthTime is used up';
     const late = { diagnostics: [{ ...OUT_OF_TIME, severity: 'error', what }], sinks: [] } as const;
-    const work = () => notify({ ...request, lease, outcome: applied.outcome, readHealth, leftMs });
+    const { outcome, lag } = applied;
+    const work = () => notify({ ...request, lease, outcome, lag, readHealth, leftMs });
     notified = await within(leftMs(), work, late);
   }
   const { diagnostics = [], sinks } = notified ?? {};

@@ -10,6 +10,7 @@ import { shell } from '#core/text/shell-quote.ts';
 import { sizeText } from '#core/text/size-text.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { DataLoss } from './data-losses.ts';
+import { hasGrown } from './sizes.ts';
 
 const CODES = { size: 'BackupShrank', database: 'BackupLostDatabase', rebuild: 'BackupNotRestored' } as const;
 
@@ -19,6 +20,10 @@ export interface LossReport {
   readonly losses: readonly DataLoss[];
   /** A warning while the data is missing, and a note while retention still waits for the user. */
   readonly finding: Finding;
+}
+
+export function isDip({ kind, isSevere }: DataLoss): boolean {
+  return kind === 'size' && !isSevere;
 }
 
 /** @param databases all that were lost after the same Backup */
@@ -46,17 +51,36 @@ export function acceptAnnotation(takenAt: Instant): string {
   return `minutehand.dev/accept-size: "${formatInstant(takenAt)}"`;
 }
 
+/** An annotation that is only in the cluster would be gone after a rebuild. */
+function acceptAdvice(takenAt: Instant): string {
+  return `accept that with this Plan annotation in Git: ${acceptAnnotation(takenAt)}`;
+}
+
 function adviceFor(loss: DataLoss, databases: readonly string[]): string {
   const { kind, last, isOpen, wasRestored } = loss;
   const { plan, key, takenAt, application } = last;
   const backUp = shell`minutehand run plan/${plan} -n ${key.namespace}`;
   if (wasRestored) return `it has been restored, so take a new backup: ${backUp}`;
-  // An annotation that is only in the cluster would be gone after a rebuild.
-  const accept = `accept that with this Plan annotation in Git: ${acceptAnnotation(takenAt)}`;
+  const accept = acceptAdvice(takenAt);
   if (!isOpen) return `to let the Backup expire, ${accept}`;
   if (kind === 'rebuild' && isService(application))
     return `a database behind a Service has probably survived; if it has, ${accept}`;
+  if (isDip(loss) && databases.length === 0) return `${accept}, or run ${restoreCommand(loss, databases)}`;
   return `run ${restoreCommand(loss, databases)}, or ${accept}`;
+}
+
+/** `restore --lost` stops if its undo Backup has more data than the imported one, so the advice must not lead there again. */
+function survivalTexts({ kind, last }: DataLoss, { verdicts }: Judgement): Partial<Finding> {
+  if (kind !== 'rebuild') return {};
+  const own = verdicts.filter(({ backup }) => !backup.imported && !isRecovered(backup));
+  const undo = own.findIndex(({ verdict }) => verdict === 'undo');
+  const sinceUndo = own.slice(0, undo + 1);
+  if (undo < 0 || !sinceUndo.every(({ backup }) => hasGrown(backup, last))) return {};
+  const restore = shell`minutehand restore backup/${last.key.name} -n ${last.key.namespace}`;
+  return {
+    what: `the application has probably survived: it has more data than the imported Backup ${last.key.name}`,
+    fix: `${acceptAdvice(last.takenAt)}, or run ${restore}`,
+  };
 }
 
 function isReported(
@@ -87,6 +111,7 @@ export function lossReports(judgement: Judgement): readonly LossReport[] {
       what: lossText(main, databases),
       why: 'the application may have lost data, so retention keeps this Backup',
       fix: adviceFor(main, databases),
+      ...survivalTexts(main, judgement),
     };
     return { last, losses, finding };
   });

@@ -1,6 +1,6 @@
 /** Turns the losses of a Plan's application into its health. */
 
-import { type LossReport, lossReports } from '#backups/data-loss/data-loss-findings.ts';
+import { isDip, type LossReport, lossReports } from '#backups/data-loss/data-loss-findings.ts';
 import { engineIn } from '#backups/database/engine.ts';
 import type { Judgement } from '#backups/retention/verdict.ts';
 import type { BackupProblem, RestoreEvidence } from '#core/kind/restore-evidence.ts';
@@ -41,5 +41,11 @@ export function lossEvidence(judgement: Judgement): RestoreEvidence {
   const unlisted = open.length - warnings.length;
   if (unlisted > 0) warnings.push(`get backups shows ${plural(unlisted, 'earlier loss', 'earlier losses')}`);
   const urgent = open.find(isUrgent);
-  return { warnings, problems: urgent ? [problemOf(urgent)] : [], latestLoss: open[0]?.last.takenAt };
+  const hasOnlyDips = open.length > 0 && open.every(({ losses }) => losses.every(isDip));
+  return {
+    warnings,
+    hasOnlyDips,
+    problems: urgent ? [problemOf(urgent)] : [],
+    latestLoss: open[0]?.last.takenAt,
+  };
 }

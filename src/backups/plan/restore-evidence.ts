@@ -59,7 +59,13 @@ function missingBackup(
   const hasOne = [plan.metadata.name, undefined].some((name) => byPlan?.get(name)?.some(isReady));
   if (hasOne || lastSuccess === undefined) return undefined;
   if (mayLackBackups) return { reason: 'Unreadable', message: 'the input has no Ready Backup of this Plan' };
-  const command = shell`minutehand import backups -n ${plan.metadata.namespace}`;
+  const { name, namespace } = plan.metadata;
+  if (byPlan?.get(name)?.some((one) => !isOfSameApplication(one, plan))) {
+    const backUp = shell`minutehand run plan/${name} -n ${namespace}`;
+    const message = `its new application has no Ready Backup, and the Backups of the earlier one stay; run ${backUp}`;
+    return { reason: 'NoBackup', message };
+  }
+  const command = shell`minutehand import backups -n ${namespace}`;
   return {
     reason: 'NoBackup',
     message: `no Ready Backup of its application exists; if the storage still has some, run ${command}`,
@@ -213,5 +219,6 @@ export function restoreEvidence(
     // A loss can stay open for long, and must not hide a new problem. Notifications follow it by `latestLoss`.
     ...(lost.problems ?? []),
   ].filter((one) => one !== undefined);
-  return { verification, warnings, problems, latestLoss: lost.latestLoss };
+  const hasOnlyDips = lost.hasOnlyDips && problems.length === 0 && warnings.length === lost.warnings.length;
+  return { verification, warnings, problems, latestLoss: lost.latestLoss, hasOnlyDips };
 }

@@ -47,6 +47,8 @@ export interface RestoreEvidence {
   readonly warnings: readonly string[];
   /** The time of the last Backup before the latest open loss of data. The first warning describes that loss. */
   readonly latestLoss?: Instant | undefined;
+  /** Every warning is about a dip in size, and there is no problem. */
+  readonly hasOnlyDips?: boolean | undefined;
 }
 
 /** The input that a health check passes to `Schedule.restoreEvidence`. */

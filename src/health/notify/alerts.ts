@@ -2,7 +2,7 @@ import type { ObjectKey } from '#core/object/object.ts';
 import { type Instant, later } from '#core/time/instant.ts';
 import type { HealthState } from '#health/status/health.ts';
 import { type HealthObservation, needsAttention, noteOf } from './observation.ts';
-import { hasJustSucceeded, isDue, isSameProblem } from './urgency.ts';
+import { hasJustSucceeded, isCatchingUp, isDue, isSameProblem } from './urgency.ts';
 
 /** `unrouted`: the sink's filters no longer match. `unknown`: the kind records no outcomes, so it cannot recover. */
 export const ENDINGS = ['recovered', 'suspended', 'muted', 'deleted', 'unrouted', 'unknown'] as const;
@@ -32,6 +32,10 @@ export interface Alert {
   readonly hasChanged?: boolean | undefined;
   /** The latest loss of data that the alert has reported. */
   readonly latestLoss?: Instant | undefined;
+  /** The end of the first gap in the ticks during this problem. Later gaps do not restart the wait. */
+  readonly resumedAt?: Instant | undefined;
+  /** Since when a chat's reminder has been due. */
+  readonly reminderDueAt?: Instant | undefined;
   /** The schedule's labels that the sink gets. The end of an alert needs them even if the schedule is gone. */
   readonly labels?: Readonly<Record<string, string>> | undefined;
 }
@@ -39,6 +43,8 @@ export interface Alert {
 /** The health that one tick observed, with the filters and limits of one notification sink. */
 export interface View {
   readonly now: Instant;
+  /** Set for a chat, if this tick ends a gap in the ticks. */
+  readonly resumedAt?: Instant | undefined;
   /** By `keyId`, worst first. */
   readonly observations: ReadonlyMap<string, HealthObservation>;
   readonly isRouted: (observation: HealthObservation) => boolean;
@@ -100,9 +106,11 @@ function open(
   view: View,
   earlier: Partial<Alert> = {},
 ): Alert | undefined {
-  const { since = view.now, flapping = false } = earlier;
-  const isReady = seen.latestLoss !== undefined || isDue(seen, view.alertAfter, view.now, since);
-  if (!isReady && hasJustSucceeded(seen)) return undefined;
+  const { since = view.now, flapping = false, resumedAt = view.resumedAt } = earlier;
+  const isEarly = isCatchingUp(seen, view.alertAfter, view.now, resumedAt);
+  const isReady =
+    seen.latestLoss !== undefined || (!isEarly && isDue(seen, view.alertAfter, view.now, since));
+  if (!isReady && !isEarly && hasJustSucceeded(seen)) return undefined;
   const { health, reason } = seen;
   return {
     id,
@@ -111,6 +119,7 @@ function open(
     since,
     flapping,
     progress: isReady ? 'new' : 'waiting',
+    resumedAt: isReady ? undefined : resumedAt,
     latestLoss: seen.latestLoss,
     labels: labelsOf(seen, view),
   };
@@ -122,7 +131,9 @@ function update(alert: Alert, seen: HealthObservation, view: View): Alert {
   const isOther = isFailing && !isSameProblem(alert.reason, seen.reason);
   const hasChanged = alert.progress === 'sent' && (alert.hasChanged || isOther || hasJustSucceeded(seen));
   const isRateLimitOver = view.now - (alert.announcedAt ?? alert.since) >= FLAPPING_SECONDS;
-  const isLasting = isDue(seen, Math.max(view.alertAfter, LASTING_SECONDS), view.now);
+  const resumedAt = isFailing ? (alert.resumedAt ?? view.resumedAt) : undefined;
+  const isEarly = isCatchingUp(seen, view.alertAfter, view.now, resumedAt);
+  const isLasting = !isEarly && isDue(seen, Math.max(view.alertAfter, LASTING_SECONDS), view.now);
   const hasNewLoss = (seen.latestLoss ?? 0) > (alert.latestLoss ?? 0);
   const announcesAgain = hasNewLoss || (hasChanged && isFailing && isRateLimitOver && isLasting);
   return {
@@ -131,6 +142,7 @@ function update(alert: Alert, seen: HealthObservation, view: View): Alert {
     reason: seen.reason,
     progress: announcesAgain ? 'new' : alert.progress,
     hasChanged,
+    resumedAt,
     latestLoss: later(alert.latestLoss, seen.latestLoss),
     labels: labelsOf(seen, view),
     ending: undefined,
@@ -159,7 +171,7 @@ function step(alert: Alert, view: View): Alert | undefined {
   if (progress === 'waiting') return undefined;
   const hasChanged = ending === 'recovered';
   if (hasChanged && alert.flapping && isRecent) return { ...alert, at, hasChanged };
-  return { ...alert, ending, at: now, hasChanged };
+  return { ...alert, ending, at: now, hasChanged, resumedAt: undefined };
 }
 
 /** An upper bound for the UTF-8 bytes of the text in JSON. */

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { count, described, published, time } from '#core/change/schema-parts.ts';
 import { HEALTH_STATES } from '#health/status/health.ts';
-import { EVENT_STATUSES } from './outbox.ts';
+import { EVENT_STATUSES } from './event.ts';
 
 /** The body that a sink of the type `webhook` receives. */
 function notificationSchema() {

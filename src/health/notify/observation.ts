@@ -13,7 +13,16 @@ import { writeErrors } from '#health/telemetry/write-errors.ts';
 export interface HealthObservation
   extends Pick<
     ScheduleHealth,
-    'key' | 'message' | 'cause' | 'logs' | 'logTail' | 'isLongUnknown' | 'since' | 'latestLoss'
+    | 'key'
+    | 'message'
+    | 'cause'
+    | 'logs'
+    | 'logTail'
+    | 'isLongUnknown'
+    | 'since'
+    | 'latestLoss'
+    | 'hasOnlyDips'
+    | 'longPause'
   > {
   readonly health: HealthState;
   readonly reason: string;
@@ -22,6 +31,8 @@ export interface HealthObservation
   readonly isMuted: boolean;
   /** The last success, or else the creation. */
   readonly succeededAt: number;
+  /** The start of the oldest unfinished run. */
+  readonly activeSince: Instant | undefined;
   /** The schedule's own wait, in seconds. */
   readonly alertAfter: number | undefined;
 }
@@ -73,6 +84,9 @@ export function toHealthObservations(
         since,
         warnings: row.warnings,
         latestLoss: row.latestLoss,
+        hasOnlyDips: row.hasOnlyDips,
+        longPause: row.longPause,
+        activeSince: row.activeRun?.since,
         succeededAt: row.lastSuccess ?? parseInstant(metadata?.creationTimestamp ?? '') ?? 0,
         alertAfter: parseDuration(metadata?.annotations?.[ALERT_AFTER_ANNOTATION] ?? ''),
       };

@@ -1,32 +1,10 @@
-import type { LogTail } from '#core/model/container-log.ts';
 import { keyId } from '#core/object/key.ts';
-import type { ObjectKey } from '#core/object/object.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import type { HealthState } from '#health/status/health.ts';
-import { type Alert, advanceAlerts, ENDINGS, keyOfId, type View } from './alerts.ts';
-import { needsAttention } from './observation.ts';
+import { type Alert, advanceAlerts, type View } from './alerts.ts';
+import { type AlertEvent, eventOf, isUnannounced } from './event.ts';
+import { duePauses, type ReportedPauses, withoutUnnamed, withReported } from './pauses.ts';
+import { awaitsCurrentRun, needsReminders, withDueReminder } from './reminders.ts';
 import { isDue } from './urgency.ts';
-
-export const EVENT_STATUSES = ['firing', 'reminder', ...ENDINGS] as const;
-
-/** One line of a notification. Its texts are untrusted. */
-export interface AlertEvent {
-  readonly status: (typeof EVENT_STATUSES)[number];
-  readonly key: ObjectKey;
-  readonly health: HealthState;
-  readonly reason: string;
-  readonly message?: string | undefined;
-  readonly cause?: string | undefined;
-  readonly warnings?: readonly string[] | undefined;
-  readonly logs?: string | undefined;
-  readonly logTail?: LogTail | undefined;
-  readonly since: Instant;
-  readonly endedAt?: Instant | undefined;
-  readonly flapping: boolean;
-  /** The alert ended before the sink received its start. */
-  readonly missed: boolean;
-  readonly labels?: Alert['labels'];
-}
 
 export interface NotificationMessage {
   readonly events: readonly AlertEvent[];
@@ -38,7 +16,8 @@ export interface NotificationMessage {
 
 export interface SinkState {
   readonly alerts: readonly Alert[];
-  /** The last message that listed every open alert. */
+  readonly pauses?: ReportedPauses | undefined;
+  /** When a message last listed every open alert, or a chat's reminders last became due. */
   readonly remindedAt?: Instant | undefined;
   /** The number of untracked schedules that the sink knows of, and when it was sent. */
   readonly overflow?: { readonly count: number; readonly at: Instant } | undefined;
@@ -51,8 +30,8 @@ export interface SinkPolicy {
   /** The sink needs every open alert in every tick, and removes duplicates itself. */
   readonly repeats: boolean;
   readonly remindSeconds: number;
-  /** People read the sink, so it gets recoveries, and the alerts of an outage, in few messages. */
-  readonly collects?: boolean;
+  /** People read the sink, so it gets alerts in batches and fewer reminders. It also hears of long pauses. */
+  readonly isChat?: boolean;
 }
 
 /** A sink's state before and after it accepts the message. */
@@ -75,41 +54,20 @@ const COLLECT_ENDED_SECONDS = 1800;
 /** The waits of an outage's jobs end in different minutes, so each alert is held for this long after its wait. */
 const COLLECT_AFTER_WAIT_SECONDS = 300;
 
-function isUnannounced({ progress, announcedAt }: Alert): boolean {
-  return progress === 'new' && announcedAt === undefined;
-}
-
-function eventOf(alert: Alert, { observations }: View): AlertEvent {
-  const { id, health, reason, since, flapping, ending, progress, note, labels } = alert;
-  const event = { key: keyOfId(id), health, reason, since, flapping, labels, missed: false };
-  if (ending !== undefined)
-    return { ...event, status: ending, endedAt: alert.at, missed: isUnannounced(alert), cause: note };
-  const status = progress === 'new' ? 'firing' : 'reminder';
-  const seen = observations.get(id);
-  if (seen !== undefined && needsAttention(seen))
-    return {
-      ...event,
-      status,
-      message: seen.message,
-      cause: seen.cause,
-      warnings: seen.warnings,
-      logs: seen.logs,
-      logTail: seen.logTail,
-    };
-  const current =
-    seen === undefined ? 'it was not read in this tick' : `it is now ${seen.health}: ${seen.message}`;
-  return { ...event, status, message: current, cause: note };
-}
-
 /**
  * Marks an alert as sent. Alertmanager ignores the end of an alert that it never saw, so that end is sent one tick
  * later.
  */
 function markSent(alert: Alert, { repeats }: SinkPolicy, now: Instant): Alert {
-  if (alert.progress === 'waiting') return alert;
   const isClosed = alert.ending !== undefined && !(repeats && isUnannounced(alert));
   const announcement = alert.progress === 'new' && { announcedAt: now, hasChanged: false };
-  return { ...alert, ...announcement, progress: isClosed ? 'closed' : 'sent', note: undefined };
+  return {
+    ...alert,
+    ...announcement,
+    progress: isClosed ? 'closed' : 'sent',
+    note: undefined,
+    reminderDueAt: undefined,
+  };
 }
 
 /** Whether a new alert can wait for others during a burst. */
@@ -137,36 +95,60 @@ function canWait(listed: readonly Alert[], all: readonly Alert[], view: View): b
   });
 }
 
+/** Marks the reminders of a chat as due, because each may have to wait. Other sinks get all reminders at once. */
+function withChatReminders(state: SinkState, view: View, isDue: boolean): SinkState {
+  const alerts = state.alerts.map((alert) => withDueReminder(alert, view, isDue));
+  return { ...state, alerts, remindedAt: isDue ? view.now : state.remindedAt };
+}
+
+function isOverflowDue(
+  { overflow }: SinkState,
+  untracked: number,
+  { repeats }: SinkPolicy,
+  now: Instant,
+): boolean {
+  const { count: reported = 0, at = Number.NEGATIVE_INFINITY } = overflow ?? {};
+  if (untracked === 0) return reported > 0;
+  return repeats || (untracked > reported && now - at >= OVERFLOW_SECONDS);
+}
+
+const NO_PAUSES = { events: [], kept: {} };
+
 /** Plans the message, if any, that a sink receives in this tick. */
 export function planOutbox(before: SinkState, view: View, policy: SinkPolicy, isWhole: boolean): Outbox {
   const { now } = view;
-  const { alerts, untracked: counted } = advanceAlerts(before.alerts, view);
-  const { count: reported = 0, at: reportedAt = Number.NEGATIVE_INFINITY } = before.overflow ?? {};
-  const untracked = isWhole ? counted : Math.max(counted, reported);
-  const isReminderDue = policy.repeats || now - (before.remindedAt ?? now) >= policy.remindSeconds;
-  const isListed = ({ progress, ending, at = now }: Alert): boolean => {
+  const { repeats, remindSeconds, isChat = false } = policy;
+  const advanced = advanceAlerts(before.alerts, view);
+  const reported = before.overflow?.count ?? 0;
+  const untracked = isWhole ? advanced.untracked : Math.max(advanced.untracked, reported);
+  const pauses = isChat ? duePauses(before.pauses, view, remindSeconds, isWhole) : NO_PAUSES;
+  const isReminderDue = repeats || now - (before.remindedAt ?? now) >= remindSeconds;
+  const current = { ...before, alerts: advanced.alerts, pauses: pauses.kept };
+  const unsent = isChat ? withChatReminders(current, view, isReminderDue) : current;
+  const { alerts } = unsent;
+  const isListed = (alert: Alert): boolean => {
+    const { progress, ending, reminderDueAt, at = now } = alert;
     if (progress === 'waiting') return false;
-    if (progress === 'closed') return policy.repeats && now - at < RESOLVED_SECONDS;
-    return progress === 'new' || ending !== undefined || isReminderDue;
+    if (progress === 'closed') return repeats && now - at < RESOLVED_SECONDS;
+    if (progress === 'new' || ending !== undefined) return true;
+    return isChat ? reminderDueAt !== undefined && !awaitsCurrentRun(alert, view) : isReminderDue;
   };
   const listed = alerts.filter(isListed);
-  const isQuiet = listed.length === 0 || (policy.collects === true && canWait(listed, alerts, view));
-  const isOverflowDue =
-    untracked === 0
-      ? reported > 0
-      : policy.repeats || (untracked > reported && now - reportedAt >= OVERFLOW_SECONDS);
-  const unsent = { ...before, alerts };
-  if (isQuiet && !isOverflowDue) return { unsent, message: undefined, sent: unsent };
-  const events = listed.map((alert) => eventOf(alert, view));
-  const listsAll = alerts.every((alert) => alert.progress !== 'sent' || isListed(alert));
+  const isQuiet = listed.length === 0 || (isChat && canWait(listed, alerts, view));
+  if (isQuiet && pauses.events.length === 0 && !isOverflowDue(before, untracked, policy, now))
+    return { unsent, message: undefined, sent: unsent };
+  const events = [...listed.map((alert) => eventOf(alert, view)), ...pauses.events];
+  const unlisted = alerts.filter((alert) => alert.progress === 'sent' && !isListed(alert));
+  const listsAll = unlisted.every((alert) => isChat && !needsReminders(alert, view));
   const overflow = untracked === reported ? before.overflow : { count: untracked, at: now };
   return {
     unsent,
     message: { events, untracked, wasTruncated: reported > 0 },
     sent: {
-      alerts: alerts.map((alert) => markSent(alert, policy, now)),
-      remindedAt: listsAll && !policy.repeats ? now : before.remindedAt,
+      alerts: alerts.map((alert) => (isListed(alert) ? markSent(alert, policy, now) : alert)),
+      remindedAt: listsAll && !repeats ? now : unsent.remindedAt,
       overflow: untracked === 0 ? undefined : overflow,
+      pauses: withReported(pauses.kept, pauses.events, now),
     },
   };
 }
@@ -175,5 +157,6 @@ export function planOutbox(before: SinkState, view: View, policy: SinkPolicy, is
 export function stateAfterDelivery({ unsent, sent }: Outbox, unnamed: readonly AlertEvent[]): SinkState {
   const ids = new Set(unnamed.filter(({ status }) => status === 'firing').map(({ key }) => keyId(key)));
   const due = new Map(unsent.alerts.filter(({ id }) => ids.has(id)).map((alert) => [alert.id, alert]));
-  return { ...sent, alerts: sent.alerts.map((alert) => due.get(alert.id) ?? alert) };
+  const alerts = sent.alerts.map((alert) => due.get(alert.id) ?? alert);
+  return { ...sent, alerts, pauses: withoutUnnamed(sent.pauses, unnamed) };
 }

@@ -34,3 +34,25 @@ export function isDue(seen: HealthObservation, alertAfter: number, now: Instant,
   const start = hasJustSucceeded(seen) ? seen.succeededAt : Math.min(seen.succeededAt, since);
   return now - start >= wait;
 }
+
+/** Other problems that a pause of the whole cluster can cause, and that pass once it runs again. */
+const DELAY_REASONS: readonly string[] = [
+  'RunTerminating',
+  'VerificationOverdue',
+] satisfies Diagnosis['reason'][];
+
+/**
+ * Whether the wait that began again after a gap in the ticks still lasts. If no tick could run, the schedule's pods
+ * probably could not either.
+ */
+export function isCatchingUp(
+  seen: HealthObservation,
+  alertAfter: number,
+  now: Instant,
+  resumedAt: Instant | undefined,
+): boolean {
+  if (resumedAt === undefined || resumedAt > now) return false;
+  const { health, reason } = seen;
+  const mayPass = health === 'unknown' || RUN_REASONS.includes(reason) || DELAY_REASONS.includes(reason);
+  return mayPass && now - resumedAt < (seen.alertAfter ?? alertAfter);
+}

@@ -1,4 +1,4 @@
-import { createdAt, findStuckRun, longestSuccessSeconds, startOfWork } from '#core/decide/stuck-run.ts';
+import { createdAt, findStuckRun, longestSuccessSeconds, type StuckRun, startOfWork } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
 import { conditionOf } from '#core/object/condition.ts';
@@ -11,6 +11,7 @@ import type { Instant } from '#core/time/instant.ts';
 import { excerpt, isLivePod, isStarting, type PodCause, reasonText } from '#kubernetes/pods/pod-cause.ts';
 import { explainRun, type InspectedCause, inspectRun, latestWarning, nearestWarning } from './causes.ts';
 import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
+import { mayHideHang, type TimedRuns, withoutNodeWaits } from './node-wait.ts';
 import type { RunOutcomes, RunSeries } from './run-series.ts';
 
 const HOUR = 3600;
@@ -60,22 +61,28 @@ function usualSeconds(series: RunSeries, { lastSuccess, active }: RunOutcomes): 
   return interval >= SPARSE_SECONDS ? lastSuccess - slot : interval;
 }
 
-function tooLong(
-  series: RunSeries,
-  outcomes: RunOutcomes,
-  { now, evidence }: HealthContext,
-): Diagnosis | undefined {
-  const usual = usualSeconds(series, outcomes);
+function findLongRun(series: RunSeries, { runs, usual }: TimedRuns, now: Instant): StuckRun | undefined {
   const isWorking = (run: Run): boolean =>
     run.phase === 'running' && !run.terminating && (!isJob(run) || countOf(run.object, 'ready') > 0);
-  const candidates = [...outcomes.active, ...(series.holders ?? [])].filter(
+  const candidates = runs.filter(
     (run) =>
       usual !== undefined ||
       hasDeclaredLimit(series) ||
       !isWorking(run) ||
       now - (startOfWork(run) ?? now) > FIRST_RUN_SECONDS,
   );
-  const stuck = findStuckRun(candidates, { ...series, usual }, now);
+  return findStuckRun(candidates, { ...series, usual }, now);
+}
+
+function tooLong(
+  series: RunSeries,
+  outcomes: RunOutcomes,
+  { now, evidence }: HealthContext,
+): Diagnosis | undefined {
+  const usual = usualSeconds(series, outcomes);
+  const timed = { runs: [...outcomes.active, ...(series.holders ?? [])], usual };
+  if (!findLongRun(series, timed, now) && !mayHideHang(series, timed.runs, now)) return undefined;
+  const stuck = findLongRun(series, withoutNodeWaits(series, timed, evidence), now);
   if (stuck === undefined) return undefined;
   const { run, ...diagnosis } = stuck;
   return { ...diagnosis, ...explainRun(series, run, evidence) };

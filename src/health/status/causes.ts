@@ -57,6 +57,17 @@ function logTailOf({ failedLog }: PodCause, { recordedLog }: Run, evidence: Evid
   return read ?? recordedLog;
 }
 
+export function podsOfRun(series: RunSeries, run: Run, evidence: Evidence): readonly KubeObject[] | undefined {
+  const selector = series.podsOf(run);
+  if (selector === undefined) return undefined;
+  const namespace = namespaceOf(run.object);
+  const { kind } = run.object;
+  const { uid } = run.object.metadata;
+  return evidence
+    .pods(namespace, selector)
+    ?.filter(({ metadata }) => kind !== 'Job' || (metadata.ownerReferences?.[0]?.uid ?? uid) === uid);
+}
+
 /** Finds a run's pods and diagnoses them. `pods` is undefined if the kind has none or they could not be read. */
 export function inspectRun(
   series: RunSeries,
@@ -65,13 +76,8 @@ export function inspectRun(
 ): { readonly pods?: readonly KubeObject[] | undefined; readonly cause?: InspectedCause | undefined } {
   const selector = series.podsOf(run);
   if (selector === undefined) return {};
-  const namespace = namespaceOf(run.object);
-  const { kind } = run.object;
-  const { uid } = run.object.metadata;
-  const pods = evidence
-    .pods(namespace, selector)
-    ?.filter(({ metadata }) => kind !== 'Job' || (metadata.ownerReferences?.[0]?.uid ?? uid) === uid);
-  const events = evidence.warnings(namespace);
+  const pods = podsOfRun(series, run, evidence);
+  const events = evidence.warnings(namespaceOf(run.object));
   const causes = selector.values.flatMap((value) => {
     const own = (pods ?? []).filter(({ metadata }) => metadata.labels?.[selector.label] === value);
     return jobCause(value, own, events) ?? [];
@@ -86,6 +92,12 @@ function isExplainedByStatus(series: RunSeries, run: Run, evidence: Evidence): b
   return run.recorded !== undefined && !needsLog && splitLogs(series.messageOf(run)).logs !== undefined;
 }
 
+/** The history shortens a long message, and may cut its remedy. The run's own copy is then better. */
+function isRecordOf({ recorded }: Run, message: string): boolean {
+  const pieces = recorded?.cause?.split('…');
+  return pieces?.every((piece) => message.includes(piece)) ?? false;
+}
+
 /** Combines the run's status message with its pods' cause. Falls back to its latest Warning event. */
 export function explainRun(series: RunSeries, run: Run, evidence: Evidence): CauseAndLogs {
   if (run.recorded?.isGone) return { cause: run.recorded.cause, logTail: run.recordedLog };
@@ -96,6 +108,8 @@ export function explainRun(series: RunSeries, run: Run, evidence: Evidence): Cau
   const hasExit = run.recordedLog !== undefined || namesExit(run.recorded?.cause);
   const prefersRecord = inspected.pods?.length === 0 && hasExit;
   const cause = prefersRecord ? undefined : inspected.cause;
+  if (cause === undefined && isRecordOf(run, series.messageOf(run)))
+    return { cause: series.messageOf(run), logTail: run.recordedLog };
   // The history has the cause from the time when the pods existed.
   const ofPods = cause?.text ?? run.recorded?.cause;
   const own = series.messageOf(run).replace(ofPods ? /: Job (has reached|was active longer).*/ : /$/, '');

@@ -89,6 +89,15 @@ export interface HistoryFacts {
   readonly isLongUnknown?: boolean | undefined;
 }
 
+export const LONG_PAUSE_SECONDS = 7 * 86_400;
+
+/** A period in which all slots are suspended or excluded. */
+export interface Pause {
+  /** The first of those slots. */
+  readonly since: Instant;
+  readonly isSuspended: boolean;
+}
+
 export interface RunFacts extends Partial<Omit<RestoreEvidence, 'problems'>> {
   readonly lastSuccess?: Instant | undefined;
   readonly consecutiveFailures?: number | undefined;
@@ -98,6 +107,7 @@ export interface RunFacts extends Partial<Omit<RestoreEvidence, 'problems'>> {
   readonly slotsWithoutSuccess?: number | undefined;
   /** Why no tick starts the schedule. */
   readonly unscheduled?: string | undefined;
+  readonly longPause?: Pause | undefined;
   /** The oldest unfinished run. */
   readonly activeRun?: { readonly name?: string; readonly since: Instant | undefined } | undefined;
 }

@@ -38,6 +38,8 @@ export interface ClusterOptions {
   readonly config?: object;
   readonly sinkUrl?: string;
   readonly readLog?: OpenedStore['readLog'];
+  /** Without it, ticks do not notice a gap. */
+  readonly openLease?: OpenedStore['openLease'];
 }
 
 const JOB_SPEC = {
@@ -122,6 +124,7 @@ export function simulatedCluster(schedules: readonly KubeObject[], options: Clus
     ...sized,
     diagnostics: () => [],
     readLog: options.readLog,
+    openLease: options.openLease,
     list: (type, narrowing) => {
       reads.push(`list ${type.plural}${narrowing?.without ? ' that have not succeeded' : ''}`);
       return sized.list(type, narrowing);

@@ -45,6 +45,7 @@ test.each([
     }));
     const sink = {
       alerts,
+      pauses: Object.fromEntries(Array.from({ length: 512 / count }, (_, index) => [4e9 + index, NOW])),
       remindedAt: NOW,
       overflow: { count: 10_000, at: NOW },
       failingSince: NOW,

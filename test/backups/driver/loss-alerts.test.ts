@@ -35,6 +35,16 @@ test('a halving alerts once, with its sizes, when it has lasted for three more s
   expect(await site.night(HALVED)).toEqual(saying('from 7.6 MiB to 2.9 MiB.*accept-size'));
 });
 
+test.each([
+  ['dip', 1, HALVED, /from 7.6 MiB to 2.9 MiB.*accept-size: "2026-01-02.*minutehand restore/],
+  ['loss', 8, EMPTY, /from 7.6 MiB to 8.8 KiB.*minutehand restore.*accept-size: "2026-01-02/],
+])('with daily reminders, eight nights of a %s give %i messages', async (_kind, count, data, text) => {
+  const site = await after([{}]);
+  site.policy = { ...site.policy, remindSeconds: 86_400 };
+  for (let night = 0; night < 8; night++) await site.night(data);
+  expect(site.messages).toEqual(Array(count).fill(expect.stringMatching(text)));
+});
+
 test('a second loss is announced while the alert of the first is open', async () => {
   const site = await after([{ databases: ['main', 'wiki'] }, {}]);
   expect(site.messages).toEqual(saying('the database wiki vanished'));

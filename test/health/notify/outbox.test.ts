@@ -7,8 +7,8 @@ import { type ScheduleHealth, STATE_BY_REASON } from '#health/status/health.ts';
 import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 
 const START = 1_800_000_000;
-const CHAT: SinkPolicy = { repeats: false, remindSeconds: 86_400 };
-const ALERTMANAGER: SinkPolicy = { ...CHAT, repeats: true };
+const WEBHOOK: SinkPolicy = { repeats: false, remindSeconds: 86_400 };
+const ALERTMANAGER: SinkPolicy = { ...WEBHOOK, repeats: true };
 
 function row(
   reason: string,
@@ -28,7 +28,7 @@ function row(
 }
 
 /** Returns a function that runs a tick for one sink at the given minute. */
-function sink(policy = CHAT, bytes = 100_000, settings = {}) {
+function sink(policy = WEBHOOK, bytes = 100_000, settings = {}) {
   let state: SinkState = { alerts: [] };
   return (minute: number, rows: readonly ScheduleHealth[], { isDown = false, isWhole = true } = {}) => {
     const now = instant(START + minute * 60);
@@ -57,7 +57,7 @@ const ROWS: Readonly<Record<string, readonly ScheduleHealth[]>> = {
 };
 
 /** A step is `[MINUTE:]REASON`, with `!` if the sink is down. Returns each step's event, or `-`. */
-function play(steps: string, policy = CHAT): string {
+function play(steps: string, policy = WEBHOOK): string {
   const tick = sink(policy);
   let minute = -1;
   const results = steps.split(' ').map((step) => {
@@ -230,7 +230,7 @@ describe('a sink that waits for 15 minutes', () => {
   });
   /** Runs a tick in each minute, and returns the messages as `MINUTE STATUS NAME…`. */
   function messages(minutes: number, rowsAt: (minute: number) => ScheduleHealth[]) {
-    const tick = sink({ ...CHAT, collects: true }, undefined, { alertAfter: 900 });
+    const tick = sink({ ...WEBHOOK, isChat: true }, undefined, { alertAfter: 900 });
     return Array.from({ length: minutes }, (_, minute) => {
       const events = tick(minute, rowsAt(minute)).message?.events;
       return events ? `${minute} ${events.map(({ status, key }) => `${status} ${key.name}`).join()}` : [];
@@ -287,4 +287,61 @@ test("the end of a deleted schedule's alert has the labels of its start", () => 
     ['firing', { team: 'ours' }],
     ['deleted', { team: 'ours' }],
   ]);
+});
+
+describe('a chat', () => {
+  const CHAT = { ...WEBHOOK, isChat: true };
+  const at = (minute: number) => instant(START + minute * 60);
+  const running = (reason: string, minute: number) => ({ ...row(reason), activeRun: { since: at(minute) } });
+  const namesIn = ({ message }) => message?.events.map(({ status, key }) => `${status} ${key.name}`) ?? [];
+
+  test.each([
+    ['a failure', ['reminder a'], row('RunFailed')],
+    ['intermittent failures', [], row('FailingIntermittently')],
+    ['a failure and an active run', [], running('RunFailed', 1439)],
+    ['a stuck run', ['reminder a'], running('RunTooLong', 1300)],
+    ['a failure and a leftover run', ['reminder a'], { ...running('RunFailed', -90), lastSuccess: at(-60) }],
+    ['a loss and an active run', ['reminder a'], running('DataLoss', 1439)],
+  ])('after a day of %s gets %j, and a webhook gets a reminder', (_title, expected, current) => {
+    const [chat, webhook] = [sink(CHAT), sink()];
+    for (const tick of [chat, webhook]) tick(0, [row(current.reason)]);
+    expect(namesIn(chat(1440, [current]))).toEqual(expected);
+    expect(namesIn(webhook(1440, [current]))).toEqual(['reminder a']);
+  });
+
+  test.each([
+    ['fails', row('RunFailed')],
+    ['is stuck', running('RunTooLong', 1439)],
+    ['is followed at once by another', running('RunFailed', 1449)],
+  ])('gets a held reminder once when the run %s, and the other reminders on time', (_title, later) => {
+    const tick = sink(CHAT);
+    const other = row('Invalid', { name: 'b' });
+    tick(0, [row('RunFailed'), other]);
+    expect(namesIn(tick(1440, [running('RunFailed', 1439), other]))).toEqual(['reminder b']);
+    expect(namesIn(tick(1441, [running('RunFailed', 1439), other]))).toEqual([]);
+    expect(namesIn(tick(1450, [later, other]))).toEqual(['reminder a']);
+    expect(namesIn(tick(1451, [later, other]))).toEqual([]);
+  });
+
+  test.each([
+    ['a stuck run', 40, row('RunTooLong')],
+    ['a late restore test', 40, row('VerificationOverdue')],
+    ['an invalid schedule', 0, row('Invalid')],
+    ['a lost Backup', 0, row('BackupLost')],
+    ['a stuck run with a loss of data', 0, { ...row('RunTooLong'), latestLoss: at(-60) }],
+  ])('with a gap before every tick hears of %s after %i minutes', (_title, expected, current) => {
+    const settings = { alertAfter: 35 * 60, resumedAt: at(0) };
+    const tick = sink(CHAT, 100_000, settings);
+    const minutes = [0, 20, 40, 60].filter((minute) => {
+      settings.resumedAt = at(minute);
+      return tick(minute, [current]).message;
+    });
+    expect(minutes).toEqual([expected]);
+  });
+
+  test('hears of a long pause, and other sinks do not', () => {
+    const paused = { ...row('Suspended'), longPause: { since: at(-20_000), isSuspended: true } };
+    const messages = [CHAT, WEBHOOK, ALERTMANAGER].map((policy) => namesIn(sink(policy)(0, [paused])));
+    expect(messages).toEqual([['firing a'], [], []]);
+  });
 });

@@ -2,7 +2,7 @@ import { CAUSE_ANNOTATION } from '#backups/api/annotations.ts';
 import { BACKUP } from '#backups/api/resources.ts';
 import { annotation } from '#backups/driver/recovery/record.ts';
 import type { LabelledReference, Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
-import { isConditionTrue } from '#core/object/condition.ts';
+import { conditionOf, isConditionTrue } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
@@ -12,6 +12,7 @@ import {
   isJobStalled,
   warningEventReads,
 } from '#kubernetes/api/job-trouble.ts';
+import { DEADLINE_ADVICE } from '#kubernetes/pods/limit-causes.ts';
 import { causeText, normalizedCause, splitLogs } from '#kubernetes/pods/pod-cause.ts';
 import { isTerminating } from './job-state.ts';
 import { failureOf, ownPods, podsOf } from './pod-reports.ts';
@@ -57,9 +58,12 @@ export function currentCause(
 export function failureCause(job: KubeObject, stored: string | undefined, live: Live): string {
   const pods = readJobPods(job, live) ?? [];
   const known = stored ?? (pods.length === 0 ? diagnoseJob(job, pods, live)?.text : undefined);
-  const cause = failureOf(pods, job, known);
+  const { text, ...log } = splitLogs(failureOf(pods, job, known));
+  // More time does not help a pod that could not start.
+  const wasTooSlow = known === undefined && conditionOf(job.status, 'Failed')?.reason === 'DeadlineExceeded';
+  const cause = wasTooSlow ? `${text}; ${DEADLINE_ADVICE}` : text;
   // The log is deleted with the claim.
-  return hasWorkClaim(job) ? splitLogs(cause).text : cause;
+  return hasWorkClaim(job) ? cause : causeText({ ...log, text: cause });
 }
 
 /** A failed Job whose pods could not be read stays for now, because only they have the cause. */

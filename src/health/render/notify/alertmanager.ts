@@ -1,5 +1,5 @@
 import { formatInstant, instant } from '#core/time/instant.ts';
-import type { AlertEvent } from '#health/notify/outbox.ts';
+import type { AlertEvent } from '#health/notify/event.ts';
 import { furtherWarnings } from '#health/status/health.ts';
 import {
   alertSubjectText,

@@ -1,5 +1,6 @@
 import { grouped } from '#core/text/plural.ts';
-import type { AlertEvent } from '#health/notify/outbox.ts';
+import type { AlertEvent } from '#health/notify/event.ts';
+import { furtherWarnings } from '#health/status/health.ts';
 import { type Entry, entriesOf } from './entries.ts';
 import { entryText, type Quote } from './entry-text.ts';
 import {
@@ -21,6 +22,8 @@ const BRIEF_BYTES = 500;
 const COMPATIBLE_LENGTH = 2000;
 /** An upper bound for the lines after the events. */
 const FOOTER_LENGTH = 200;
+const LONG_TEXT = 810;
+const ENTRY_TEXT_BYTES = 1200;
 const GOOGLE_CHAT_PATH = /\/v1\/spaces\/[^/]+\/messages$/;
 
 interface ShownEntry {
@@ -90,13 +93,20 @@ function shownEntries(
   return shown;
 }
 
+/** A cause often has an error and then its remedy. It stays whole if the entry still fits into the shortest message. */
+function chatDocument(event: AlertEvent, quote: Quote): EventDocument {
+  const whole = eventDocument(event, LONG_TEXT);
+  const texts = [whole.message, whole.cause, ...furtherWarnings(whole)];
+  return sizeOf(quote(texts.join(''))) <= ENTRY_TEXT_BYTES ? whole : eventDocument(event);
+}
+
 function chatBody(
   { events, untracked, isTest, isBrief = false }: Notification,
   quote: Quote,
   bytes: number,
 ): ChatBody {
   if (isTest) return { lines: ['Notifications reach this destination. No action is needed.'], unnamed: [] };
-  const remaining = new Map(events.map((event) => [eventDocument(event), event]));
+  const remaining = new Map(events.map((event) => [chatDocument(event, quote), event]));
   const shown = shownEntries([...remaining.keys()], quote, isBrief ? BRIEF_BYTES : bytes, isBrief);
   for (const document of shown.flatMap(({ named }) => named)) remaining.delete(document);
   const lines = shown.map(({ text }) => text);

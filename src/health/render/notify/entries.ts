@@ -1,6 +1,6 @@
 /** Groups the events of a chat message, so that one cause is one entry. */
 
-import { EVENT_STATUSES } from '#health/notify/outbox.ts';
+import { EVENT_STATUSES } from '#health/notify/event.ts';
 import type { EventDocument } from './notification.ts';
 
 /** Events with the same status and cause. The entry shows the details of the first. */

@@ -1,7 +1,9 @@
 /** Words one entry of a chat message. */
 
 import { grouped } from '#core/text/plural.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import type { AlertEndReason } from '#health/notify/alerts.ts';
+import { isPause } from '#health/notify/pauses.ts';
 import { furtherWarnings } from '#health/status/health.ts';
 import type { Entry } from './entries.ts';
 import { alertSubjectText, type EventDocument } from './notification.ts';
@@ -27,7 +29,7 @@ const GROUP_ENDINGS: Readonly<Record<AlertEndReason, string>> = {
 /** For these reasons, the message says only that runs fail, and the cause says why. */
 const EXPLAINED_BY_CAUSE: readonly string[] = ['RunFailed', 'FailingIntermittently', 'PodCannotStart'];
 /** The Job controller gives nearly every failure this reason. */
-const USUAL_JOB_REASON = /^BackoffLimitExceeded: /;
+const USUAL_JOB_REASON = /^BackoffLimitExceeded[:;] /;
 /** An exit without a reason of its own, such as OOMKilled. */
 const PLAIN_EXIT = /^(container \S+ exited with \d+)(?:: (.+))?$/;
 
@@ -50,8 +52,19 @@ interface Details {
   readonly context?: string;
 }
 
+/** Excluded slots pause a schedule too, so "suspended" would not always be true. */
+function stateText(health: EventDocument['health']): string {
+  return isPause({ health }) ? 'paused' : health;
+}
+
+/** The next slot of a backup may be a day away. */
+function retryCommand({ kind, name, namespace, reason, endedAt }: EventDocument): string | undefined {
+  const isFailedBackup = kind === 'Plan' && reason === 'RunFailed' && endedAt === null;
+  return isFailedBackup ? shell`minutehand run plan/${name} -n ${namespace}` : undefined;
+}
+
 function headline({ status, health, reason, since, endedAt, missed }: EventDocument): string {
-  if (status === 'firing') return `is ${health}`;
+  if (status === 'firing') return `is ${stateText(health)}`;
   if (status === 'reminder') return `has been ${health} since ${since}`;
   const delay = missed ? '; this could not be sent earlier' : '';
   return `${ENDINGS[status]}; it was ${health} (${reason}) from ${since} to ${endedAt}${delay}`;
@@ -75,7 +88,7 @@ function headOf(events: Entry, named: Entry, quote: Quote): string {
   if (events.length === 1) return `${names} ${headline(first)}`;
   const count = `${grouped(events.length)} schedules`;
   if (status !== 'firing' && status !== 'reminder') return `${count} ${GROUP_ENDINGS[status]}: ${names}`;
-  return `${count} are ${status === 'firing' ? health : `still ${health}`}: ${names}`;
+  return `${count} are ${status === 'firing' ? stateText(health) : `still ${health}`}: ${names}`;
 }
 
 /** @param named the events of the entry whose names fit */
@@ -95,6 +108,7 @@ export function entryText(events: Entry, named: Entry, quote: Quote): EntryText 
     essential: [...problem, ...furtherWarnings(event).flatMap((warning) => line('Warning:', warning))],
     optional: [
       ...logLines.flatMap((text) => line('|', text)),
+      ...line('Retry:', retryCommand(event)),
       ...(isSingle ? line('Detail:', context) : []),
       ...line('Log:', event.logs),
       ...(isFlapping ? ['\n    It is flapping, and recovers once it has been healthy for an hour.'] : []),

@@ -2,7 +2,9 @@ import type { PushRequest } from '#core/model/push.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import type { AlertEvent, NotificationMessage } from '#health/notify/outbox.ts';
+import type { AlertEvent } from '#health/notify/event.ts';
+import type { NotificationMessage } from '#health/notify/outbox.ts';
+import { isPause } from '#health/notify/pauses.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { escapedLogLines } from '#render/text/log-lines.ts';
 import { maskedText } from '#render/text/masked-text.ts';
@@ -25,11 +27,16 @@ export function jsonRequest(url: string, body: unknown): SinkRequest {
   return { url, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
 }
 
+const MAX_TEXT = 300;
+
 /** Any sink may forward text to a chat, so a zero-width space breaks `@channel`, `<!here>` and `<URL|label>`. */
-function inert(escaped: string): string {
+function inert(escaped: string, maxLength = MAX_TEXT): string {
   // Truncate in the middle: a cause starts with the container name, and a log ends with the error.
+  const third = maxLength / 3;
   const short =
-    escaped.length > 300 ? `${escaped.slice(0, 99)}…${escaped.slice(-200)}`.toWellFormed() : escaped;
+    escaped.length > maxLength
+      ? `${escaped.slice(0, third - 1)}…${escaped.slice(-2 * third)}`.toWellFormed()
+      : escaped;
   return short.replace(/@(?!sha256:)|<(?=[!@#]|\w+:)/g, '$&\u200b');
 }
 
@@ -37,12 +44,13 @@ function inert(escaped: string): string {
 const MAX_WARNINGS = 2;
 
 /** An event with masked, shortened and escaped texts. Every format is built from it. */
-export function eventDocument(event: AlertEvent) {
+export function eventDocument(event: AlertEvent, maxLength = MAX_TEXT) {
   const { status, key, health, reason, message, cause, logs, since, endedAt, flapping, missed } = event;
   // Masking would mistake generated names for secrets.
   const name = (text: string): string => inert(escapeText(text));
-  const logTail = escapedLogLines(event.logTail).map(inert);
-  const warnings = (event.warnings ?? []).slice(0, MAX_WARNINGS).map((one) => inert(maskedText(one)));
+  const prose = (text: string): string => inert(maskedText(text), maxLength);
+  const logTail = escapedLogLines(event.logTail).map((line) => inert(line));
+  const warnings = (event.warnings ?? []).slice(0, MAX_WARNINGS).map(prose);
   return {
     status,
     group: name(key.group),
@@ -51,8 +59,8 @@ export function eventDocument(event: AlertEvent) {
     name: name(key.name),
     health,
     reason: name(reason),
-    message: message === undefined ? null : inert(maskedText(message)),
-    cause: cause === undefined ? null : inert(maskedText(cause)),
+    message: message === undefined ? null : prose(message),
+    cause: cause === undefined ? null : prose(cause),
     ...(warnings.length > 0 && { warnings }),
     logs: logs === undefined ? null : name(logs),
     ...(logTail.length > 0 && { logTail }),
@@ -78,8 +86,10 @@ export function summaryOf({ events, untracked, cluster, isTest }: Notification):
   const count = (...statuses: readonly string[]) =>
     events.filter(({ status }) => statuses.includes(status)).length;
   const [firing, reminded, recovered] = [count('firing'), count('reminder'), count('recovered')];
+  const paused = events.filter(isPause).length;
   const counts = [
-    [firing, 'unhealthy'],
+    [firing - paused, 'unhealthy'],
+    [paused, 'paused for over a week'],
     [reminded, 'still unhealthy'],
     [untracked, 'unhealthy and not tracked'],
     [recovered, 'recovered'],
@@ -104,7 +114,7 @@ export function notificationDocument(notification: Notification) {
     test: isTest,
     summary: summaryOf(notification),
     untracked,
-    events: notification.isBrief ? [] : events.map(eventDocument),
+    events: notification.isBrief ? [] : events.map((event) => eventDocument(event)),
   };
 }
 

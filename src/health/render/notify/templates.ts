@@ -1,7 +1,7 @@
 /** The variables of a templated body, and the ready bodies. Each string in a body is a Liquid template. */
 
 import type { JsonObject } from '#core/object/object.ts';
-import type { AlertEvent } from '#health/notify/outbox.ts';
+import type { AlertEvent } from '#health/notify/event.ts';
 import { plainBody } from './chat.ts';
 import { type Notification, notificationDocument } from './notification.ts';
 

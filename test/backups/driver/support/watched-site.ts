@@ -7,13 +7,14 @@ import { assessSchedule } from '#health/status/assess.ts';
 import { read } from '#test/system/properties/support/tick.ts';
 import { BackupCluster, nameOf, statusField } from './site.ts';
 
-const CHAT = { repeats: false, remindSeconds: Infinity, collects: true };
+const CHAT = { repeats: false, remindSeconds: Infinity, isChat: true };
 
-/** A cluster whose ticks keep a run history and write to a chat. The chat gets no reminders. */
+/** A cluster whose ticks keep a run history and write to a chat. By default, the chat gets no reminders. */
 export class WatchedCluster extends BackupCluster {
   /** What the next Backup holds. */
   data = { size: 8e6, databases: ['main'] };
   messages = [];
+  policy = CHAT;
   #history;
 
   constructor(annotations) {
@@ -54,7 +55,7 @@ export class WatchedCluster extends BackupCluster {
     const input = { ...reconciliation, observed, startsHistory: true, storedHistory: () => this.#history };
     const row = assessSchedule(reconciliation.changeSet.schedules[0], input);
     this.#history = row.history;
-    const observations = toHealthObservations([row], new Map(), now);
+    const observations = toHealthObservations([{ ...row, metadata: this.first('Plan').metadata }], new Map(), now);
     const view = {
       now,
       observations,
@@ -64,7 +65,7 @@ export class WatchedCluster extends BackupCluster {
       bytes: 9999,
     };
     const file = await openState(store, { namespace: 'minutehand', name: 'notifications' });
-    const { message, sent } = planOutbox(file.state.sinks.get('chat') ?? { alerts: [] }, view, CHAT, true);
+    const { message, sent } = planOutbox(file.state.sinks.get('chat') ?? { alerts: [] }, view, this.policy, true);
     await file.save({ sinks: new Map([['chat', sent]]) });
     if (message)
       this.messages.push(JSON.parse(slackRequest({ ...message, now }, 'https://chat.example').body).text);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { fromJSONSchema } from 'zod';
 import { instant } from '#core/time/instant.ts';
 import { ENDINGS } from '#health/notify/alerts.ts';
-import type { AlertEvent } from '#health/notify/outbox.ts';
+import type { AlertEvent } from '#health/notify/event.ts';
 import { alertmanagerRequest } from '#health/render/notify/alertmanager.ts';
 import { ntfyRequest, slackRequest } from '#health/render/notify/chat.ts';
 import { type Notification, webhookRequest } from '#health/render/notify/notification.ts';
@@ -168,7 +168,7 @@ describe('Alertmanager', () => {
 });
 
 test('a long cause keeps its container and the last line of its log', () => {
-  const cause = `container main exited with 1: ${'dumping a table '.repeat(40)}No space left on device`;
+  const cause = `container main exited with 1: ${'dumping a table '.repeat(80)}No space left on device`;
   expect(slackText(of([{ ...FIRING, cause }]))).toMatch(/….*No space left on device`\n.*container main/);
 });
 

@@ -1,0 +1,86 @@
+/** Tells a chat about long pauses of backups. A pause is not an alert: it has no wait and no recovery. */
+
+import { hash32 } from '#core/object/hash.ts';
+import { keyId } from '#core/object/key.ts';
+import type { ObjectKey } from '#core/object/object.ts';
+import { shell } from '#core/text/shell-quote.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { isUnhealthy, LONG_PAUSE_SECONDS, type Pause } from '#health/status/health.ts';
+import type { View } from './alerts.ts';
+import type { AlertEvent } from './event.ts';
+
+/** When the sink last heard of each paused schedule, by `pauseId`. */
+export type ReportedPauses = Readonly<Record<string, Instant>>;
+
+/** The records fit between the space for alerts and the limit of an annotation. */
+const SPACE_SHARE = 0.05;
+const RECORD_BYTES = 24;
+
+function pauseId(key: ObjectKey): string {
+  return String(hash32(keyId(key)));
+}
+
+function eventOf(key: ObjectKey, { since, isSuspended }: Pause): AlertEvent {
+  const resume = shell`minutehand resume ${key.kind.toLowerCase()}/${key.name} -n ${key.namespace}`;
+  const advice = isSuspended
+    ? `it is suspended; run ${resume}`
+    : 'its slots are excluded; check minutehand.dev/except';
+  return {
+    status: 'firing',
+    key,
+    health: 'suspended',
+    reason: 'Suspended',
+    message: `every backup since ${formatInstant(since)} was skipped, because ${advice}`,
+    since,
+    flapping: false,
+    missed: false,
+  };
+}
+
+function currentPauses({ observations, isRouted }: View): readonly AlertEvent[] {
+  return [...observations.values()].flatMap((seen) => {
+    const { key, longPause, isMuted, health, reason } = seen;
+    if (longPause === undefined || isMuted || !isRouted(seen)) return [];
+    return isUnhealthy(health) || reason === 'Deleting' ? [] : eventOf(key, longPause);
+  });
+}
+
+/** Returns the pauses to report now, and the records that still hold others back. */
+export function duePauses(
+  before: ReportedPauses | undefined,
+  view: View,
+  remindSeconds: number,
+  isWhole: boolean,
+): { readonly events: readonly AlertEvent[]; readonly kept: ReportedPauses } {
+  const current = new Map(currentPauses(view).map((event) => [pauseId(event.key), event]));
+  const records = Object.entries(before ?? {}).filter(([id, at]) => {
+    const age = view.now - at;
+    const mayContinue = current.has(id) || !isWhole;
+    return age < LONG_PAUSE_SECONDS || (mayContinue && age < remindSeconds);
+  });
+  for (const [id] of records) current.delete(id);
+  const room = Math.max(0, (view.bytes * SPACE_SHARE) / RECORD_BYTES - records.length);
+  return { events: [...current.values()].slice(0, room), kept: Object.fromEntries(records) };
+}
+
+/** Records the pauses among the events that a sink has received. */
+export function withReported(
+  kept: ReportedPauses,
+  events: readonly AlertEvent[],
+  now: Instant,
+): ReportedPauses {
+  return { ...kept, ...Object.fromEntries(events.map(({ key }) => [pauseId(key), now])) };
+}
+
+/** A pause for which the message had no room stays due. */
+export function withoutUnnamed(
+  reported: ReportedPauses | undefined,
+  unnamed: readonly AlertEvent[],
+): ReportedPauses {
+  const ids = new Set(unnamed.filter(isPause).map(({ key }) => pauseId(key)));
+  return Object.fromEntries(Object.entries(reported ?? {}).filter(([id]) => !ids.has(id)));
+}
+
+export function isPause({ health }: Pick<AlertEvent, 'health'>): boolean {
+  return health === 'suspended';
+}

@@ -1,0 +1,32 @@
+/** Decides which open alerts a chat is reminded of, and when. */
+
+import type { Alert, View } from './alerts.ts';
+import { isCatchingUp } from './urgency.ts';
+
+/** A run that a tick starts is a little younger than that tick. */
+const TICK_SECONDS = 60;
+
+/** A job whose last run has succeeded needs no reminder. Nor does a dip in size, which is often intended. */
+export function needsReminders({ id, reason }: Alert, { observations }: View): boolean {
+  const seen = observations.get(id);
+  const isDip = seen?.health === 'unknown' && seen.hasOnlyDips === true;
+  return reason !== 'FailingIntermittently' && !isDip;
+}
+
+/** Marks the alert's reminder as due. It stays due until it is sent or no longer needed. */
+export function withDueReminder(alert: Alert, view: View, isDue: boolean): Alert {
+  const isOpen = alert.progress === 'sent' && alert.ending === undefined;
+  if (!isOpen || !needsReminders(alert, view)) return { ...alert, reminderDueAt: undefined };
+  return isDue ? { ...alert, reminderDueAt: alert.reminderDueAt ?? view.now } : alert;
+}
+
+/** Whether the run that was active when the reminder became due may still end the alert. */
+export function awaitsCurrentRun({ id, reminderDueAt, resumedAt }: Alert, view: View): boolean {
+  const seen = view.observations.get(id);
+  if (seen?.activeSince === undefined || reminderDueAt === undefined) return false;
+  // Runs that follow each other closely, or a leftover run, would hold the reminder forever.
+  const isCurrent = seen.activeSince >= seen.succeededAt && seen.activeSince <= reminderDueAt + TICK_SECONDS;
+  return (
+    isCurrent && (seen.reason === 'RunFailed' || isCatchingUp(seen, view.alertAfter, view.now, resumedAt))
+  );
+}
