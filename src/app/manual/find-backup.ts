@@ -9,8 +9,14 @@ import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#ba
 import { type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { dnsSubdomainProblem } from '#kubernetes/api/metadata.ts';
 import type { ListOptions } from '#store/port.ts';
+
+export function importAdvice(target = 'NEW', origin = 'OLD'): string {
+  const command = shell`minutehand import backups -n ${target} --from-namespace ${origin}`;
+  return `to use another namespace's Backups, first run ${command}`;
+}
 
 function selectReadyBackup(points: readonly RestorePoint[], name: string, session: Session): RestorePoint {
   const { namespace } = session.options;
@@ -24,7 +30,7 @@ function selectReadyBackup(points: readonly RestorePoint[], name: string, sessio
     const elsewhere = points.find(({ key }) => key.name === name);
     const names = inScope.map(({ key }) => key.name);
     const hint = elsewhere
-      ? `; there is one in namespace ${elsewhere.key.namespace}`
+      ? `; there is one in namespace ${elsewhere.key.namespace}; ${importAdvice(namespace, elsewhere.key.namespace)}`
       : didYouMean(name, names);
     throw new MinutehandError('NotFound', `no Backup named ${name} was found${hint}`);
   }

@@ -1,7 +1,7 @@
 import { objectsIn } from '#app/load/list.ts';
 import type { Call, Session } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
-import { readOrderPods } from '#app/query/order-job.ts';
+import { readOrderLog, readOrderPods } from '#app/query/order-job.ts';
 import { listWarnings } from '#app/query/read-health.ts';
 import { invalidOptions, MinutehandError, notice } from '#app/result.ts';
 import { BACKUP } from '#backups/api/resources.ts';
@@ -62,6 +62,16 @@ export async function awaitObjects(
     latest = await Promise.all(latest.map((object) => (isOpen(object) ? reread(object) : object)));
   }
   return latest;
+}
+
+/** Adds the error that `status` would show for a failed run. A Job's own status only counts the attempts. */
+export async function reportFailure(session: Session, run: KubeObject): Promise<void> {
+  const name = keyText(keyOf(run));
+  const { cause } = await inspect(session, run, 0);
+  if (cause && !statusMessage(run).includes(cause))
+    session.notices.push(notice(`${name}: ${cause}`, 'error'));
+  const { logTail } = await readOrderLog(session, run);
+  for (const line of logTail?.lines ?? []) session.notices.push(notice(`its log has: ${line}`));
 }
 
 /** How often pods and events are listed while the awaited object does not change. */

@@ -74,7 +74,9 @@ application whose undo Backup has more data than the chosen one, or for which a 
 imported after its last restore.
 
 --backup-first waits for the backup as long as --wait says, or else for an hour. It skips an
-application whose backup fails, or that has no Plan. At a terminal, the command offers it.`,
+application whose backup fails, or that has no Plan. At a terminal, the command offers it.
+
+To restore into another namespace, first run minutehand import backups -n NEW --from-namespace OLD.`,
   examples: {
     'Restore the newest good Backup': 'restore plan/db -n shop --wait 30m',
     'Go back to before a bad release': 'restore plan/db -n shop --before 2026-11-29T12:00:00Z',

@@ -41,5 +41,5 @@ function resultText({ schedule, document, effect }: SuspendResult, style: TextOp
   const [changes] = effect?.changeSet.schedules ?? [];
   if (effect === undefined || changes === undefined) return result;
   const view = { now: effect.changeSet.now, zone: zoneOf(effect, changes) };
-  return result + resumePreviewText(changes, view, style);
+  return result + resumePreviewText(changes, view, style, document().outcome === 'done');
 }

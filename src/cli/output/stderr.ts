@@ -6,6 +6,7 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { plural } from '#core/text/plural.ts';
 import { diagnosticsText } from '#render/diagnostics/diagnostic-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
+import { fitMessage } from '#render/text/wrap.ts';
 import { sourceLines } from './source-lines.ts';
 import { textOptions } from './style.ts';
 import { tenantHints } from './tenant-hint.ts';
@@ -41,7 +42,11 @@ const FLAG_BY_OPTION = new Map([
 
 export function printNotice(io: Io, { severity, message }: Notice, details: readonly string[] = []): void {
   const text = message.replace(/`(\w+)`/g, (match, option) => FLAG_BY_OPTION.get(option) ?? match);
-  io.stderr.write(`${severity}: ${[text, ...details].map(escapeText).join('\n  ')}\n`);
+  const head = fitMessage(
+    `${severity}: ${escapeText(text)}`,
+    textOptions(io.stderr, io, { 'no-color': true }),
+  );
+  io.stderr.write(`${[head, ...details.map(escapeText)].join('\n  ')}\n`);
 }
 
 /** Observed schedules are normal wherever an operator runs, so several of them share one line. */

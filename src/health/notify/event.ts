@@ -51,4 +51,3 @@ export function eventOf(alert: Alert, { observations }: View): AlertEvent {
     seen === undefined ? 'it was not read in this tick' : `it is now ${seen.health}: ${seen.message}`;
   return { ...event, status, message: current, cause: note };
 }
-

@@ -1,4 +1,10 @@
-import { createdAt, findStuckRun, longestSuccessSeconds, type StuckRun, startOfWork } from '#core/decide/stuck-run.ts';
+import {
+  createdAt,
+  findStuckRun,
+  longestSuccessSeconds,
+  type StuckRun,
+  startOfWork,
+} from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
 import { conditionOf } from '#core/object/condition.ts';

@@ -57,7 +57,11 @@ function logTailOf({ failedLog }: PodCause, { recordedLog }: Run, evidence: Evid
   return read ?? recordedLog;
 }
 
-export function podsOfRun(series: RunSeries, run: Run, evidence: Evidence): readonly KubeObject[] | undefined {
+export function podsOfRun(
+  series: RunSeries,
+  run: Run,
+  evidence: Evidence,
+): readonly KubeObject[] | undefined {
   const selector = series.podsOf(run);
   if (selector === undefined) return undefined;
   const namespace = namespaceOf(run.object);
@@ -110,6 +114,11 @@ export function explainRun(series: RunSeries, run: Run, evidence: Evidence): Cau
   const cause = prefersRecord ? undefined : inspected.cause;
   if (cause === undefined && isRecordOf(run, series.messageOf(run)))
     return { cause: series.messageOf(run), logTail: run.recordedLog };
+  const logTail = cause?.logTail ?? run.recordedLog;
+  return { cause: combinedCause(series, run, cause, evidence), logs: cause?.logs, logTail };
+}
+
+function combinedCause(series: RunSeries, run: Run, cause: PodCause | undefined, evidence: Evidence): string | undefined {
   // The history has the cause from the time when the pods existed.
   const ofPods = cause?.text ?? run.recorded?.cause;
   const own = series.messageOf(run).replace(ofPods ? /: Job (has reached|was active longer).*/ : /$/, '');
@@ -119,8 +128,7 @@ export function explainRun(series: RunSeries, run: Run, evidence: Evidence): Cau
   const text = ofPods ?? warning() ?? '';
   const isInRecord = cause === undefined && run.recorded?.cause?.startsWith(own.slice(0, 100));
   const parts = own.includes(text) ? [own] : isInRecord ? [text] : [own, text];
-  const logTail = cause?.logTail ?? run.recordedLog;
-  return { cause: parts.filter(Boolean).join('; ') || undefined, logs: cause?.logs, logTail };
+  return parts.filter(Boolean).join('; ') || undefined;
 }
 
 /** The latest Warning event of the run's Jobs, or else of the run itself. */

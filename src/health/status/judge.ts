@@ -1,4 +1,4 @@
-import { createdAt } from '#core/decide/stuck-run.ts';
+import { createdAt, startOfRun } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { formatInstant, type Instant, instant, later, latestOf } from '#core/time/instant.ts';
@@ -182,10 +182,22 @@ function findSilentFailure(judged: Judged): Diagnosis | undefined {
   return { reason: 'NoRecentSuccess', message, since: first, ...explainLostSlot(judged, first) };
 }
 
+/** Names a first run that has outlasted a slot, because no usual duration can show that it hangs. */
+function beforeFirstOutcome({ series, active: [run], next, context: { now } }: Judged): Diagnosis {
+  const since = run && startOfRun(run);
+  if (run === undefined || since === undefined || (next(since) ?? Infinity) > now) return NO_OUTCOME;
+  const { object } = run;
+  const name = object === series.object ? 'a run' : `${object.kind} ${object.metadata.name}`;
+  return {
+    ...NO_OUTCOME,
+    message: `${name} has been active for ${spanText(now - since)}, and ${NO_OUTCOME.message}`,
+  };
+}
+
 /** Reports a schedule as healthy only if a success covers its last completed slot. */
 function judgeCoverage(judged: Judged): Diagnosis {
   const { series, next, edited = 0, lastSuccess } = judged;
-  if (lastSuccess === undefined) return NO_OUTCOME;
+  if (lastSuccess === undefined) return beforeFirstOutcome(judged);
   const upTo = settledUpTo(judged);
   if ((next(lastSuccess) ?? Infinity) <= upTo) {
     const slot = formatInstant(series.previous(upTo) ?? upTo);

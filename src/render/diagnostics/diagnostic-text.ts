@@ -4,8 +4,8 @@ import { plural } from '#core/text/plural.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { objectText } from '#render/text/object-text.ts';
-import type { ColorRole, Palette, TextOptions } from '#render/text/palette.ts';
-import { hanging } from '#render/text/wrap.ts';
+import type { ColorRole, TextOptions } from '#render/text/palette.ts';
+import { fitMessage, hanging } from '#render/text/wrap.ts';
 
 /** Shows the numbered source line with a caret under the column. Long lines are truncated around the caret. */
 export function codeFrame(line: string, { line: number, column }: Place, width: number): readonly string[] {
@@ -32,10 +32,13 @@ interface DiagnosticTextOptions extends TextOptions {
 const TONES: Readonly<Record<Severity, ColorRole>> = { error: 'bad', warning: 'warning', note: 'accent' };
 const INDENT = '  ';
 
-function head({ place, severity, code, what }: Diagnostic, palette: Palette): string {
+function head({ place, severity, code, what }: Diagnostic, options: TextOptions): string {
+  const { palette } = options;
   const where = place === undefined ? '' : `${escapeText(place.file)}:${place.line}:${place.column}: `;
-  // Not wrapped, so that editors and grep can match the line.
-  return `${palette.strong(where)}${palette[TONES[severity]](severity)} ${code}: ${maskedText(what)}`;
+  // The placeholder keeps the place and the code on one line for editors, and keeps colors out of the width.
+  const placeholder = '-'.repeat(`${where}${severity} ${code}:`.length);
+  const rest = fitMessage(`${placeholder} ${maskedText(what)}`, options).slice(placeholder.length);
+  return `${palette.strong(where)}${palette[TONES[severity]](severity)} ${code}:${rest}`;
 }
 
 /** `file:line:column: severity Code: what`, followed by the code frame, reason, fix and object. */
@@ -46,7 +49,7 @@ function diagnosticText(diagnostic: Diagnostic, options: DiagnosticTextOptions):
   const detail = (label: string, text: string): string =>
     hanging(INDENT + label.padEnd(8), text, options.width);
   return [
-    head(diagnostic, options.palette),
+    head(diagnostic, options),
     ...frame.map((row) => INDENT + options.palette.faint(row)),
     ...(why === undefined ? [] : [detail('why:', maskedText(why))]),
     ...(fix === undefined ? [] : [detail('fix:', maskedText(fix))]),
@@ -68,7 +71,7 @@ export function diagnosticsText(diagnostics: readonly Diagnostic[], options: Dia
   const blocks = [...diagnostics].sort(compareDiagnostics).map((one) => {
     const isRepeat = options.shortensRepeats && one.severity === 'warning' && explained.has(one.what);
     explained.add(one.what);
-    return isRepeat ? head(one, options.palette) : diagnosticText(one, options);
+    return isRepeat ? head(one, options) : diagnosticText(one, options);
   });
   return `${[...blocks, `${severityCounts(diagnostics)}.`].join('\n')}\n`;
 }

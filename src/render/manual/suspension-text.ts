@@ -56,9 +56,15 @@ export function resumePreviewText(
   schedule: ScheduleChanges,
   view: VerdictView & { readonly now: Instant },
   options: TextOptions,
+  isDone: boolean,
 ): string {
   if (isIdle(schedule) && nextSlotOf(schedule.verdict) !== undefined)
     return `Next run: ${nextText(schedule.verdict, view)}.\n`;
+  const { code, foreseen } = schedule.verdict;
+  if (code === 'observed' && foreseen?.code === 'fired') {
+    const controller = schedule.key.group === 'batch' ? 'Kubernetes' : 'Its operator';
+    return `${controller} starts the missed run ${isDone ? 'now' : 'as soon as it is resumed'}.\n`;
+  }
   return `A tick at ${utcText(view.now)} does this:\n\n${scheduleText(schedule, view, options)}\n\n`;
 }
 

@@ -21,9 +21,13 @@ function wordsOf(text: string): readonly string[] {
 
 /** Wraps at spaces. A word longer than `width` gets its own line. */
 export function wrap(text: string, width: number): readonly string[] {
+  return fillLines(wordsOf(text), width);
+}
+
+function fillLines(words: readonly string[], width: number): readonly string[] {
   const lines: string[] = [];
   let line = '';
-  for (const word of wordsOf(text)) {
+  for (const word of words) {
     const joined = line === '' ? word : `${line} ${word}`;
     if (line !== '' && joined.length > width) {
       lines.push(line);
@@ -52,6 +56,19 @@ export function fitLine(line: string, { width, isFitted }: TextOptions): string 
   if (!isFitted || line.length <= width) return line;
   const text = line.trimStart();
   return hanging(' '.repeat(line.length - text.length), text, width);
+}
+
+/** In an error, any command runs to the end of its clause. An annotation to copy stays whole too. */
+const TO_COPY = new RegExp(
+  String.raw`(?:^| )(["(]?(?:(?:minutehand|kubectl|helm|git|rclone|flux|argocd|npm)(?: ${ARGUMENT})+|\S+: "[^"]*")\S*) ?`,
+);
+
+/** Wraps an error or a note for a terminal, but never inside a command. A pipe gets it whole. */
+export function fitMessage(text: string, { width, isFitted }: TextOptions): string {
+  if (!isFitted || text.length <= width) return text;
+  // Every second part is a match.
+  const words = text.split(TO_COPY).flatMap((part, index) => (index % 2 === 1 ? [part] : wordsOf(part)));
+  return fillLines(words, width - 2).join('\n  ');
 }
 
 const SHELL_WORD = /(?:'[^']*'|"[^"]*"|\\.|\S)+/g;

@@ -12,7 +12,10 @@ function evicted(kibibytes: number) {
 }
 
 function exited(message: string) {
-  return { phase: 'Failed', containerStatuses: [{ name: 'main', state: { terminated: { exitCode: 1, message } } }] };
+  return {
+    phase: 'Failed',
+    containerStatuses: [{ name: 'main', state: { terminated: { exitCode: 1, message } } }],
+  };
 }
 
 /** Fails a backup's Job as Kubernetes would, and lets the driver word the cause. */
@@ -33,7 +36,9 @@ async function failBackup(condition: object, podStatuses: readonly object[]) {
     };
     site.put({ apiVersion: 'v1', kind: 'Pod', metadata, status });
   }
-  const conditions = [{ type: 'Failed', status: 'True', lastTransitionTime: formatInstant(site.now), ...condition }];
+  const conditions = [
+    { type: 'Failed', status: 'True', lastTransitionTime: formatInstant(site.now), ...condition },
+  ];
   site.store.edit(keyOf(job), (old) => ({ ...old, status: { conditions } }));
   await site.settle();
   return site;
@@ -48,14 +53,17 @@ test.each([
   ['an eviction', RETRIES, [evicted(1)], /low on resource.*backups\.pods\.workStorageClass/],
   ['three evictions', RETRIES, [1, 2, 3].map(evicted), /low on resource.*backups\.pods\.workStorageClass/],
   ['a long error', RETRIES, [exited(LONG_ERROR)], /permission denied.*Grant SELECT\./],
-])('after %s, status, the alert and its reminder have the error and the remedy', async (_title, condition, pods, text) => {
-  const site = await failBackup(condition, pods);
-  expect((await site.health()).cause).toMatch(new RegExp(`${text.source}$`));
-  site.now += 3600;
-  await site.notify();
-  expect(site.messages).toHaveLength(2);
-  for (const message of site.messages) {
-    expect(message).toMatch(text);
-    expect(message).toContain('Retry: `minutehand run plan/nightly -n shop`');
-  }
-});
+])(
+  'after %s, status, the alert and its reminder have the error and the remedy',
+  async (_title, condition, pods, text) => {
+    const site = await failBackup(condition, pods);
+    expect((await site.health()).cause).toMatch(new RegExp(`${text.source}$`));
+    site.now += 3600;
+    await site.notify();
+    expect(site.messages).toHaveLength(2);
+    for (const message of site.messages) {
+      expect(message).toMatch(text);
+      expect(message).toContain('Retry: `minutehand run plan/nightly -n shop`');
+    }
+  },
+);

@@ -99,3 +99,12 @@ test.each(['{"missing":["a', '{"missing":"a"}', ''])(
     });
   },
 );
+
+test('a Plan that now names another application advises a backup, and says that the old Backups stay', async () => {
+  const site = await new BackupCluster().days(1);
+  const application = site.first('Redis');
+  site.put({ ...application, metadata: { name: 'cache', namespace: 'shop' } });
+  const applicationRef = { kind: 'Redis', name: 'cache' };
+  site.store.edit(keyOf(site.first('Plan')), (old) => ({ ...old, spec: { ...old.spec, applicationRef } }));
+  expect((await site.health()).message).toMatch(/earlier one stay; run minutehand run plan\/nightly -n shop/);
+});

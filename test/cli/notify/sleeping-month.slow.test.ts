@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest';
-import { DAY, every, HOUR, MINUTE, nativeCronJob, START, simulatedCluster, time } from '#test/app/history/cluster.ts';
+import {
+  DAY,
+  every,
+  HOUR,
+  MINUTE,
+  nativeCronJob,
+  START,
+  simulatedCluster,
+  time,
+} from '#test/app/history/cluster.ts';
 import { IS_LONG } from '#test/support/test-length.ts';
 
 const MORNING = 7 * HOUR;
@@ -21,7 +30,9 @@ function leaseInMemory() {
 function podOf({ metadata: { name, namespace, creationTimestamp } }, startedAt: number | undefined) {
   const labels = { 'batch.kubernetes.io/job-name': name };
   const unscheduled = { type: 'PodScheduled', status: 'False', reason: 'Unschedulable' };
-  const status = startedAt ? { phase: 'Running', startTime: time(startedAt) } : { phase: 'Pending', conditions: [unscheduled] };
+  const status = startedAt
+    ? { phase: 'Running', startTime: time(startedAt) }
+    : { phase: 'Pending', conditions: [unscheduled] };
   return { apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace, creationTimestamp, labels }, status };
 }
 
@@ -56,7 +67,14 @@ async function month({ sleeps, failures = [], hang = undefined }) {
   return headlines;
 }
 
-const SCATTERED = ['2: is failing', '3: recovered', '7: is failing', '8: recovered', '12: is failing', '21: recovered'];
+const SCATTERED = [
+  '2: is failing',
+  '3: recovered',
+  '7: is failing',
+  '8: recovered',
+  '12: is failing',
+  '21: recovered',
+];
 const IN_A_ROW = ['5: is failing', '6: has been failing', '7: has been failing', '8: recovered'];
 
 test.each([
@@ -65,6 +83,10 @@ test.each([
   [{ sleeps: true, failures: [2, 7, 12] }, SCATTERED],
   [{ sleeps: false, failures: [5, 6, 7] }, IN_A_ROW],
   [{ sleeps: true, hang: 30 }, ['30: is stuck']],
-])('in a month with %j, the first hour of each day sends %j', { timeout: 1_200_000 }, async (input, expected) => {
-  expect(await month(input)).toEqual(expected);
-});
+])(
+  'in a month with %j, the first hour of each day sends %j',
+  { timeout: 1_200_000 },
+  async (input, expected) => {
+    expect(await month(input)).toEqual(expected);
+  },
+);

@@ -3,7 +3,7 @@
 import { hasGaps, inNamespacesOf, listTypes, objectsIn } from '#app/load/list.ts';
 import { isSelected } from '#app/load/select.ts';
 import type { Session } from '#app/load/session.ts';
-import { findReadyBackup } from '#app/manual/find-backup.ts';
+import { findReadyBackup, importAdvice } from '#app/manual/find-backup.ts';
 import { withVerdicts } from '#app/query/backup-verdicts.ts';
 import {
   ambiguousName,
@@ -89,7 +89,9 @@ function planNamed(session: Session, plans: readonly KubeObject[], name: string)
       name,
       plans.map(({ metadata }) => metadata.name),
     );
-    const advice = hint || '; check the namespace, or name a Backup as backup/NAME';
+    const advice =
+      hint ||
+      `; check the namespace, or name a Backup as backup/NAME; ${importAdvice(session.options.namespace)}`;
     throw new MinutehandError('NotFound', `no Plan named ${name} was found${advice}`);
   }
   if (matches.length > 1) throw ambiguousName(matches, 'Plans');

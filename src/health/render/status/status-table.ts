@@ -100,8 +100,11 @@ function statusTable({ rows, now, expressions }: HealthReport, isBrief = false) 
   };
 }
 
+const UNRECORDED =
+  "No run history is recorded, so only the runs that still exist count. To record one, set the chart's value health.enabled.";
+
 /** Explains the symbols that the table shows, and the state of the history. */
-function historyNotes({ rows, history }: HealthReport, hasSymbols = true): readonly string[] {
+function historyNotes({ rows, history, isWhole }: HealthReport, hasSymbols = true): readonly string[] {
   const shown = new Set(
     rows.flatMap((row) => summarize(row.history)?.slots.map(({ outcome }) => outcome) ?? []),
   );
@@ -109,7 +112,8 @@ function historyNotes({ rows, history }: HealthReport, hasSymbols = true): reado
     (one) => `${OUTCOME_SYMBOLS[one]} ${outcomeName(one)}`,
   );
   const lacksRuns = rows.some(({ isFailureCountLowerBound }) => isFailureCountLowerBound);
-  const state = historyStateText(history, lacksRuns);
+  const isUnrecorded = isWhole && rows.length > 0 && (history?.state ?? 'missing') === 'missing';
+  const state = isUnrecorded ? UNRECORDED : historyStateText(history, lacksRuns);
   return [
     ...(legend.length === 0 || !hasSymbols ? [] : [`Recent slots, oldest first: ${legend.join(', ')}.`]),
     ...(state ? [maskedText(state)] : []),

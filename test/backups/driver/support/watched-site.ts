@@ -55,7 +55,11 @@ export class WatchedCluster extends BackupCluster {
     const input = { ...reconciliation, observed, startsHistory: true, storedHistory: () => this.#history };
     const row = assessSchedule(reconciliation.changeSet.schedules[0], input);
     this.#history = row.history;
-    const observations = toHealthObservations([{ ...row, metadata: this.first('Plan').metadata }], new Map(), now);
+    const observations = toHealthObservations(
+      [{ ...row, metadata: this.first('Plan').metadata }],
+      new Map(),
+      now,
+    );
     const view = {
       now,
       observations,
@@ -65,7 +69,12 @@ export class WatchedCluster extends BackupCluster {
       bytes: 9999,
     };
     const file = await openState(store, { namespace: 'minutehand', name: 'notifications' });
-    const { message, sent } = planOutbox(file.state.sinks.get('chat') ?? { alerts: [] }, view, this.policy, true);
+    const { message, sent } = planOutbox(
+      file.state.sinks.get('chat') ?? { alerts: [] },
+      view,
+      this.policy,
+      true,
+    );
     await file.save({ sinks: new Map([['chat', sent]]) });
     if (message)
       this.messages.push(JSON.parse(slackRequest({ ...message, now }, 'https://chat.example').body).text);
