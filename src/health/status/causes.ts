@@ -118,7 +118,12 @@ export function explainRun(series: RunSeries, run: Run, evidence: Evidence): Cau
   return { cause: combinedCause(series, run, cause, evidence), logs: cause?.logs, logTail };
 }
 
-function combinedCause(series: RunSeries, run: Run, cause: PodCause | undefined, evidence: Evidence): string | undefined {
+function combinedCause(
+  series: RunSeries,
+  run: Run,
+  cause: PodCause | undefined,
+  evidence: Evidence,
+): string | undefined {
   // The history has the cause from the time when the pods existed.
   const ofPods = cause?.text ?? run.recorded?.cause;
   const own = series.messageOf(run).replace(ofPods ? /: Job (has reached|was active longer).*/ : /$/, '');

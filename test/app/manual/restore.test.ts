@@ -135,7 +135,11 @@ describe('run restorejob on files', () => {
     [['pods', '--backup', 'x'], 64, '"pods" cannot be run: use KIND/NAME'],
     [['restorejob', '--backup', 'sessions-before-upgrad'], 1, 'did you mean sessions-before-upgrade?'],
     [['restorejob', '--backup', BACKUP_NAME, '-n', 'shop'], 1, 'there is one in namespace tenant-shop'],
-[['restorejob', '--backup', BACKUP_NAME, '-n', 'shop'], 1, 'import backups -n shop --from-namespace tenant-shop'],
+    [
+      ['restorejob', '--backup', BACKUP_NAME, '-n', 'shop'],
+      1,
+      'import backups -n shop --from-namespace tenant-shop',
+    ],
     [['restorejob', '--backup', 'x', '--target', 'sessions'], 64, 'use KIND/NAME, such as Redis/sessions'],
     [
       ['restorejob', '--backup', 'x', '--target', 'Redis/Sessions'],

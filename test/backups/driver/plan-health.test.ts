@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { BACKUP } from '#backups/api/resources.ts';
 import { keyOf } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
+import { Series } from '#test/backups/support/series.ts';
 import { BackupCluster } from './support/site.ts';
 
 async function reasonAfter(site: BackupCluster, hours = 0) {
@@ -107,4 +108,21 @@ test('a Plan that now names another application advises a backup, and says that 
   const applicationRef = { kind: 'Redis', name: 'cache' };
   site.store.edit(keyOf(site.first('Plan')), (old) => ({ ...old, spec: { ...old.spec, applicationRef } }));
   expect((await site.health()).message).toMatch(/earlier one stay; run minutehand run plan\/nightly -n shop/);
+});
+
+const rebuilt = () => new Series().nights(1, { size: 400_000 }).rebuild();
+
+test.each([
+  ['no undo Backup', 'may be empty', rebuilt().nights(1, { size: 500_000 })],
+  ['a smaller undo Backup', 'may be empty', rebuilt().undo({ size: 300_000 })],
+  ['a larger undo Backup', 'has probably survived', rebuilt().undo({ size: 500_000 })],
+  [
+    'a larger undo Backup and then a smaller Backup',
+    'may be empty',
+    rebuilt().undo({ size: 500_000 }).nights(1, { size: 300_000 }),
+  ],
+])('after a rebuild with %s, the application %s', (_title, words, series) => {
+  expect(series.findings()).toMatchObject([
+    { code: 'BackupNotRestored', what: expect.stringContaining(words) },
+  ]);
 });
