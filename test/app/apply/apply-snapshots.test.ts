@@ -1,9 +1,13 @@
 import { describe, expect, test } from 'vitest';
+import { applyChangeSet } from '#app/apply/apply.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { SCHEDULE, SNAPSHOT } from '#schedules/snapshot-schedule/resources.ts';
+import { mergePatched } from '#test/fakes/api-server/update.ts';
 import { mover, policy, schedule, snapshot } from '#test/schedules/snapshot-schedule/world.ts';
-import { applyTick, found, linesOf, reasonsOf, statusOf, storeOf, withStatus } from './apply-world.ts';
+import { planTick, SETTINGS } from '#test/system/properties/support/tick.ts';
+import { applyTick, found, linesOf, NOW, reasonsOf, statusOf, storeOf, withStatus } from './apply-world.ts';
 
 const PRUNED_BY = 'kopiur.home-operations.com/pruned-by';
 const MANAGED = { retention: { 'snapshot-policy': 'manage' } } as const;
@@ -20,6 +24,56 @@ function succeeded(name: string, endTime: string, more: JsonObject = {}): KubeOb
   const slot = `${endTime.slice(0, 11)}03:00:00Z`;
   return snapshot(name, slot, { phase: 'Succeeded', origin: 'scheduled', timing: { endTime }, ...more });
 }
+
+const TERMINATING = { metadata: { deletionTimestamp: '2026-06-10T03:00:00Z' } };
+const patched = (object, patch) => (store) => store.edit(keyOf(object), (one) => mergePatched(one, patch));
+
+async function tickWithChangeAfterRead(objects, change) {
+  const store = storeOf(objects);
+  const reconciliation = await planTick(store, NOW, { ...SETTINGS, ...MANAGED, events: 'off' });
+  change(store);
+  await applyChangeSet(store, reconciliation);
+  return store;
+}
+
+test.each([
+  ['succeeds', ['create'], patched(BEFORE, { status: { phase: 'Succeeded' } })],
+  ['is re-created', ['create'], patched(BEFORE, { metadata: { uid: 'new' } })],
+  ['starts terminating', ['create'], patched(BEFORE, TERMINATING)],
+  ['is deleted', ['create'], (store) => store.remove(keyOf(BEFORE))],
+  ['enters an unknown phase', [], patched(BEFORE, { status: { phase: 'Thawing' } })],
+  [
+    'becomes unreadable',
+    [],
+    (store) => Object.assign(store, { get: async () => ({ state: 'failed', message: '500' }) }),
+  ],
+])(
+  'if the Snapshot to replace %s after the read, its Job stays and the writes to runs are %j',
+  async (_title, expected, change) => {
+    const store = await tickWithChangeAfterRead([...REPLACING, BEFORE, mover(BEFORE.metadata.name)], change);
+    const writes = store.writes().filter(({ verb }) => verb !== 'apply');
+    expect(writes.map(({ verb }) => verb)).toEqual(expected);
+  },
+);
+
+test.each([
+  ['Succeeded', { metadata: { labels: { team: 'a' } } }, 'deleted'],
+  ['Succeeded', { spec: { pin: true } }, 'kept'],
+  ['Failed', { metadata: { labels: { team: 'a' } } }, 'deleted'],
+  ['Failed', { status: { snapshot: { kopiaSnapshotID: 'k1' } } }, 'kept'],
+  ['Failed', { status: { phase: 'Running' } }, 'kept'],
+])('a surplus %s Snapshot that gets %j after the read is %s', async (phase, patch, expected) => {
+  const old = succeeded('old', '2026-06-08T03:10:00Z', { phase });
+  const owners = [
+    schedule('nightly', { failedJobsHistoryLimit: 0 }),
+    policy('pg', { retention: { keepLatest: 1 } }),
+  ];
+  const store = await tickWithChangeAfterRead(
+    [...owners, old, succeeded('new', '2026-06-09T03:10:00Z')],
+    patched(old, patch),
+  );
+  expect(found(store, 'old') ? 'kept' : 'deleted').toBe(expected);
+});
 
 describe('replacing a running Snapshot', () => {
   test('deletes its Job, then the Snapshot, then creates the new Snapshot', async () => {
@@ -101,6 +155,67 @@ describe('Snapshot retention', () => {
     expect(found(store, 'nightly-20260608030000')).toBeDefined();
     expect(report.retention.flatMap(({ applied }) => applied.map(({ state }) => state))).toEqual(['skipped']);
     expect(report.partial).toBe(true);
+  });
+
+  const incomplete = (type) => (store) => {
+    const listed = store
+      .objects()
+      .filter(({ kind }) => kind === type.kind)
+      .map((object) => ({ object }));
+    store.setListing(type, {
+      state: 'read',
+      objects: listed,
+      incomplete: new Map([['billing', 'a file is invalid']]),
+    });
+  };
+
+  test.each([
+    ['pin: false', 1, patched(old, { spec: { pin: false } })],
+    ['a pin in the spec', 0, patched(old, { spec: { pin: true } })],
+    ['a pin in the status', 0, patched(old, { status: { pinned: true } })],
+    ['a manual Snapshot', 1, patched(old, { status: { origin: 'manual' } })],
+    ['a discovered Snapshot', 0, patched(old, { status: { origin: 'discovered' } })],
+    [
+      'another repository in the status',
+      0,
+      patched(old, { status: { resolved: { repository: { name: 'offsite' } } } }),
+    ],
+    ['another repository as a string', 0, patched(old, { status: { resolved: { repository: 'offsite' } } })],
+    ['another claim as a string', 0, patched(old, { spec: { source: { target: { pvc: 'logs' } } } })],
+    ['a terminating newer Snapshot', 0, patched(kept, TERMINATING)],
+    ['a terminating policy', 0, patched(policy('pg'), TERMINATING)],
+    ['a deleted schedule', 1, (store) => store.remove(keyOf(schedule('nightly')))],
+    ['an invalid schedule', 0, patched(schedule('nightly'), { spec: { failedJobsHistoryLimit: 'few' } })],
+    ['an invalid status', 0, patched(schedule('nightly'), { status: 'fine' })],
+    [
+      'an invalid expression',
+      0,
+      patched(schedule('nightly'), { spec: { schedule: { cron: '61 3 * * *' } } }),
+    ],
+    [
+      'an expression without slots',
+      0,
+      patched(schedule('nightly'), { spec: { schedule: { cron: '0 3 31 2 *' } } }),
+    ],
+    [
+      'unreadable schedules',
+      0,
+      (store) => store.setListing(SCHEDULE, { state: 'unreadable', reason: '403' }),
+    ],
+    ['an incomplete list of schedules', 0, incomplete(SCHEDULE)],
+    [
+      'an incomplete list of Snapshots and no schedule',
+      0,
+      (store) => {
+        store.remove(keyOf(schedule('nightly')));
+        incomplete(SNAPSHOT)(store);
+      },
+    ],
+  ])('with %s, plans %i deletes', async (_title, count, change) => {
+    const store = storeOf(objects);
+    change(store);
+    const { changeSet } = await planTick(store, NOW, { ...SETTINGS, ...MANAGED });
+    expect(changeSet.counts.deletes).toBe(count);
   });
 
   test('is off by default', async () => {

@@ -73,6 +73,7 @@ test.each([
 test.each([
   ['plan/db --before 2027-03-02T00:00:00Z', ['db-30064500']],
   ['backup/db-30064500', ['db-30064500']],
+  ['plan/db --parameter database=*', ['db-30065940']],
   ['plan/db plan/wiki plan/db', ['db-30065940', 'wiki-30064500']],
   ['--all -n shop', ['db-30065940', 'wiki-30064500']],
   ['--all -A', ['books-30064500', 'db-30065940', 'wiki-30064500']],

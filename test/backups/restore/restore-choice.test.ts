@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { chooseBackup } from '#backups/restore/restore-choice.ts';
-import { AT, FAILED, LOST, PASSED, Series } from '#test/backups/support/series.ts';
+import { AT, FAILED, LOST, OTHER_DRIVER, PASSED, Series, TERMINATING } from '#test/backups/support/series.ts';
 
 const EMPTY = { size: 10_000 };
 const MIGRATED = { size: 260_000, writer: 'new' };
@@ -11,6 +11,7 @@ const shared = (s) =>
     .nights(2, PRODUCTION, STAGING)
     .rebuild()
     .nights(1, MIGRATED, { ...STAGING, imported: AT, recovered: AT });
+const thenOtherDriver = (s) => s.nights(2).patchNewest('spec', OTHER_DRIVER);
 const noon = (day) => ({ before: Date.parse(`2027-03-0${day}T12:00:00Z`) / 1000 });
 
 test.each([
@@ -52,6 +53,58 @@ test.each([
   ],
   ['only failed tests', 'takes none, not 2 1', (s) => s.nights(2, FAILED)],
   ['a Backup that is being deleted', 'takes 1, not 2', (s) => s.nights(1).nights(1, { deleting: AT })],
+  ['a terminating Backup', 'takes 1, not 2', (s) => s.nights(2).patchNewest('metadata', TERMINATING)],
+  [
+    'a time before a Backup that is being deleted',
+    'takes 1',
+    (s) => s.nights(1).nights(1, { deleting: AT }),
+    noon(1),
+  ],
+  ['a Backup in the future', 'takes 1, not 2', (s) => s.nights(2).wait(-0.5)],
+  ["only an earlier application's Backup", 'takes none, not 1', (s) => s.nights(1).retarget({ name: 'new' })],
+  ["another driver's Backup", 'takes 2', thenOtherDriver],
+  [
+    "another driver's failed Backup",
+    'takes 1, not 2',
+    (s) => thenOtherDriver(s).patchNewest('status', { phase: 'Failed' }),
+  ],
+  [
+    "another driver's terminating Backup",
+    'takes 1, not 2',
+    (s) => thenOtherDriver(s).patchNewest('metadata', TERMINATING),
+  ],
+  ["another driver's Backup in the future", 'takes 1, not 2', (s) => thenOtherDriver(s).wait(-0.5)],
+  [
+    'an incomplete Backup',
+    'offers 2 1',
+    (s) => s.nights(1).nights(1, { contents: { missing: ['table loans'] } }),
+  ],
+  ['only incomplete Backups', 'takes 2', (s) => s.nights(2, { contents: { missing: ['table loans'] } })],
+  ['a time, and a restore of an older Backup', 'takes 2', (s) => s.nights(3).restore(0), noon(2)],
+  [
+    'a repaired collapse after a passed test',
+    'takes 1, not 2',
+    (s) => s.nights(1, PASSED).nights(1, EMPTY).restore(0),
+  ],
+  [
+    'a collapse that failed its test after a passed one',
+    'takes 1, not 2',
+    (s) => s.nights(1, PASSED).nights(1, { ...EMPTY, ...FAILED }),
+  ],
+  [
+    'two lost databases after a passed test, of which one was restored',
+    'offers 1 2',
+    (s) =>
+      s
+        .nights(1, { ...PASSED, contents: { databases: ['orders', 'loans', 'wiki'] } })
+        .nights(1)
+        .restore(0, 'Succeeded', { options: { parameters: { database: 'wiki' } } }),
+  ],
+  [
+    "a successor's failed test",
+    'offers 1 2',
+    (s) => s.nights(1, PRODUCTION).nights(1, { ...MIGRATED, ...FAILED }),
+  ],
   ['a restore that failed halfway', 'offers 2 3', (s) => s.nights(2).restore(1, 'Failed').nights(1)],
   ['a safety backup and a restore', 'offers 2m 2', (s) => s.nights(2).manual().restore(1)],
   ['a night after such a restore', 'takes 3', (s) => s.nights(2).manual().restore(1).nights(1)],
@@ -92,6 +145,39 @@ test.each([
         .nights(1, { writer: 'old' })
         .nights(1, { writer: 'new' })
         .rebuild(),
+  ],
+  [
+    'a rebuild and a larger Backup that is lost',
+    'takes 1, not 2',
+    (s) =>
+      s
+        .nights(1)
+        .rebuild()
+        .nights(1, { size: 410_000, ...LOST }),
+  ],
+  [
+    'a rebuild and a larger second Backup',
+    'offers 1 3, not 2',
+    (s) => s.nights(1).rebuild().nights(1).nights(1, { size: 410_000 }),
+  ],
+  [
+    'a rebuild, a larger Backup and a restore',
+    'takes 1, not 2',
+    (s) => s.nights(1).rebuild().nights(1, { size: 410_000 }).restore(0),
+  ],
+  [
+    'a rebuild and as much data, now stored with zstd',
+    'takes 1, not 2',
+    (s) =>
+      s
+        .nights(1, { 'data-bytes': '9000000' })
+        .rebuild()
+        .nights(1, { 'data-bytes': '9000000', contents: { compression: 'zstd' } }),
+  ],
+  [
+    'an import with a writer and no rebuild',
+    'takes 2',
+    (s) => s.nights(1, { imported: AT, ...PRODUCTION }).nights(1, MIGRATED),
   ],
   ['a rebuild and --own', 'takes 2, not 3', (s) => s.nights(2).rebuild().own().nights(1, EMPTY)],
   [

@@ -25,6 +25,9 @@ test.each([
     [{ secret: 'admin' }],
     [],
   ],
+  ['postgres', 'a', { database: '*' }, 'a_staging', [], ['a']],
+  ['postgres', 'a', {}, 'a b', [{ database: 'a' }], []],
+  ['postgres', 'a b', {}, 'a', [{}], ['b']],
   ['redis', '0', { eraseFirst: 'true' }, '0 1', [{ eraseFirst: 'true' }], []],
 ])(
   'a %s restore of "%s" with %j onto "%s" is undone with %j, which leaves %j',

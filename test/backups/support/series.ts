@@ -15,6 +15,8 @@ const tested = (fields) => ({
 export const PASSED = tested({ result: 'Passed' });
 export const FAILED = tested({ result: 'Failed', message: 'no rows' });
 export const LOST = { 'artifact-state': JSON.stringify({ state: 'Missing', at: AT }) };
+export const TERMINATING = { deletionTimestamp: AT };
+export const OTHER_DRIVER = { strategyRef: { apiGroup: 'velero.io', kind: 'Velero', name: 'v' } };
 
 function prefixed(annotations) {
   return Object.fromEntries(
@@ -154,6 +156,21 @@ export class Series {
     const annotations = { ...metadata.annotations, ...prefixed(values) };
     this.plan = { ...this.plan, metadata: { ...metadata, annotations } };
     return this;
+  }
+
+  /** Merges fields into the `metadata`, `spec` or `status` of one of the objects. */
+  patch(object, part, fields) {
+    object[part] = { ...object[part], ...fields };
+    return this;
+  }
+
+  patchNewest(part, fields) {
+    return this.patch(this.backups.at(-1), part, fields);
+  }
+
+  /** Points the Plan at another application. */
+  retarget(fields) {
+    return this.patch(this.plan, 'spec', { applicationRef: { ...this.plan.spec.applicationRef, ...fields } });
   }
 
   get input() {

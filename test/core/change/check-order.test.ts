@@ -6,6 +6,7 @@ import { checkChangeSet } from '#core/change/check.ts';
 import type { OrderApply, OrderChange, OrderCreate } from '#core/model/change.ts';
 import { typeId } from '#core/model/observed.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
+import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { NO_LIVE_READS } from '#core/reconcile/orders.ts';
 import { reconcile } from '#core/reconcile/reconcile.ts';
@@ -78,6 +79,11 @@ function withChange(index: number, edit: (change: OrderChange) => OrderChange) {
 
 const APPLY = 0;
 const CREATE = 1;
+
+/** Replaces fields of the first change, which is aimed at the BackupJob. */
+const withFields = (fields: object) => withChange(APPLY, (change) => ({ ...change, ...fields }));
+const OTHER_UID = { precondition: { uid: 'other', resourceVersion: '7' } };
+const AT_CLASS = { key: keyOf(OBJECTS[1]), precondition: { uid: 'uid-silver', resourceVersion: '7' } };
 
 function asCreate(change: OrderChange): OrderCreate {
   if (change.verb !== 'create') throw new Error('a create is expected');
@@ -160,6 +166,25 @@ describe('the self-check of orders', () => {
         precondition: { uid: 'uid-order', resourceVersion: '7' },
         finalizers: ['backups.cozystack.io/cleanup'],
       })),
+    ],
+    ['a write to a job with the wrong precondition', withFields(OTHER_UID)],
+    ['an annotation that Minutehand does not own', withFields({ annotations: { team: 'a' } })],
+    ['a delete that its driver does not allow', withFields({ verb: 'delete' })],
+    ['a delete with the wrong precondition', withFields({ verb: 'delete', ...OTHER_UID })],
+    [
+      'a release with the wrong precondition',
+      withFields({ verb: 'release', precondition: { uid: 'uid-order', resourceVersion: '6' } }),
+    ],
+    ['a delete of an object that the job does not control', withFields({ verb: 'delete', ...AT_CLASS })],
+    ['a delete of an object that was not read', withFields({ verb: 'delete', ...AT_CLASS, ...OTHER_UID })],
+    ['an annotation in another namespace', withFields({ verb: 'annotate', annotations: {}, ...AT_CLASS })],
+    [
+      'an annotation on an object that was not read',
+      withFields({ verb: 'annotate', annotations: {}, ...OTHER_UID }),
+    ],
+    [
+      'an annotation that is not ours',
+      withFields({ verb: 'annotate', annotations: { 'minutehand.dev/notes': '', team: 'a' } }),
     ],
   ])('reports %s', (problem, edit) => {
     expect(problems(edit).join('; ')).toContain(problem);

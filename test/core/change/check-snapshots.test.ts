@@ -105,6 +105,34 @@ describe('the self-check of SnapshotSchedule changes', () => {
 
   test.each<readonly [string, () => ChangeSet, RegExp]>([
     [
+      'a retention delete with another resourceVersion',
+      () => prunes((one) => ({ ...one, precondition: { ...one.precondition, resourceVersion: '4' } })),
+      /the wrong resourceVersion/,
+    ],
+    [
+      'a retention delete without its marker',
+      () => prunes((one) => ({ ...one, marks: undefined })),
+      /do not match its reason/,
+    ],
+    [
+      "a retention delete of another policy's Snapshot",
+      () => {
+        const set = changeSet();
+        const retention = set.retention.map((one) => ({
+          ...one,
+          key: { ...one.key, name: 'files' },
+          uid: 'uid-files',
+        }));
+        return { ...set, retention };
+      },
+      /a run of another policy/,
+    ],
+    [
+      'deleting a mover Job for a history limit',
+      () => deletes('Job', (one) => ({ ...one, reason: 'HistoryLimit' })),
+      /a workload without its run/,
+    ],
+    [
       'deleting a mover Job without its Snapshot',
       () => deletes('Snapshot', (one) => (one.reason === 'Replaced' ? [] : one)),
       /a workload without its run/,

@@ -117,11 +117,43 @@ function aimed(one: DeleteChange, target: KubeObject): DeleteChange {
   return { ...one, key: keyOf(target), precondition: { uid, resourceVersion: '' } };
 }
 
+function annotates(target: KubeObject, annotations: Record<string, string | null>): ChangeSet {
+  return deletes('HistoryLimit', (one) => ({ ...aimed(one, target), verb: 'annotate', annotations }));
+}
+
 const FAULTS: readonly (readonly [rule: string, set: () => ChangeSet, what: RegExp])[] = [
   [
     'a second run of one slot under another name',
     () => creates((one) => [one, named(one, 'rotate-again')]),
     /more than one create for one schedule, target and slot/,
+  ],
+  [
+    'a create of another type',
+    () => creates((one) => ({ ...one, type: etcdDefragPolicy.run })),
+    /does not match its key/,
+  ],
+  [
+    'a status write with another resourceVersion',
+    () =>
+      each((one) =>
+        one.verb === 'apply' ? { ...one, precondition: { ...one.precondition, resourceVersion: '7' } } : one,
+      ),
+    /a status write with the wrong precondition/,
+  ],
+  [
+    'an annotation on a run without an owner',
+    () => annotates(STRANGER, { 'minutehand.dev/unrecorded': null }),
+    /a run of another schedule/,
+  ],
+  [
+    'an annotation on a run that was not read',
+    () => annotates(run(BASE, SLOT, 'running'), {}),
+    /was not read/,
+  ],
+  [
+    'a next-slot record on another schedule',
+    () => annotates(anchored(POLICY), { 'minutehand.dev/next-slot': 'none' }),
+    /a next-slot record on another object/,
   ],
   ['the same create twice', () => creates((one) => [one, one]), /a second create/],
   [

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
-import { at, cronJobNamed, policy } from '#test/support/given-tick.ts';
+import { at, cronJobNamed, jobOf, policy } from '#test/support/given-tick.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
 import { decided } from '#test/system/properties/support/decided.ts';
@@ -158,4 +158,45 @@ test('plan summarizes 200 observed schedules in a few lines and one note', async
   const { stdout, stderr } = await runOnObjects(['plan', '-o', 'text'], policies, { now });
   expect(stderr).toMatch(/^note Observed: 200 schedules .*\n1 note\.\n$/);
   expect(stdout.split('\n').length).toBeLessThan(12);
+});
+
+test.each([
+  ['a running Job of the built-in controller', 'held', {}, { active: 1 }],
+  [
+    'a finished Job of the built-in controller',
+    'fired',
+    {},
+    { conditions: [{ type: 'Complete', status: 'True' }] },
+  ],
+  ['a running Job of Minutehand', 'fired', { 'minutehand.dev/slot': YESTERDAY }, { active: 1 }],
+])(
+  'with %s, the slot of a handed-over CronJob with Replace is %s',
+  (_title, verdict, annotations, status) => {
+    const cronJob = cronJobNamed(
+      's',
+      { suspend: true, concurrencyPolicy: 'Replace' },
+      { lastScheduleTime: YESTERDAY },
+    );
+    const objects = [annotated(cronJob, HANDOVER), annotated(jobOf('s', YESTERDAY, status), annotations)];
+    expect(decided(objects, at(now)).changeSet.schedules[0].verdict.code).toBe(verdict);
+  },
+);
+
+test.each([
+  ['was edited after the last tick', 'fired', {}],
+  ['was edited in the second of the last tick', 'fired', { edited: YESTERDAY }],
+  ['was edited before the last tick', 'observed', { edited: '2026-11-27T00:00:00Z' }],
+  ['has its last slot from the operator', 'observed', { operatorField: 'lastScheduleTime' }],
+  ['has a slot that the operator can still start', 'observed', { time: now }],
+])('an EtcdDefragPolicy that is no longer handed over and %s is %s', (_title, verdict, given) => {
+  const { edited = SLOT, operatorField = 'conditions', time = '2026-11-29T03:01:10Z' } = given;
+  const status = (field) => ({ subresource: 'status', fieldsV1: { 'f:status': { [`f:${field}`]: {} } } });
+  const object = policy('s', { startingDeadlineSeconds: 60 }, { lastScheduleTime: YESTERDAY });
+  object.metadata.managedFields = [
+    { manager: 'minutehand', operation: 'Apply', time: YESTERDAY, ...status('lastScheduleTime') },
+    { manager: 'operator', operation: 'Update', time: SLOT, ...status(operatorField) },
+    { manager: 'kubectl', operation: 'Update', time: edited, fieldsV1: { 'f:spec': {} } },
+  ];
+  const { changeSet, problems } = decided([object], at(time));
+  expect([changeSet.schedules[0].verdict.code, problems]).toEqual([verdict, []]);
 });

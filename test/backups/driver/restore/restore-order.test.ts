@@ -5,6 +5,7 @@ import { typeId } from '#core/model/observed.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import {
   backup,
+  backupJob,
   batchJob,
   createdObject,
   DRIVER_GROUP,
@@ -53,6 +54,41 @@ describe('a RestoreJob', () => {
       { objects: [restoreJob(), backup({ phase: 'Pending' })] },
       'pending',
       NOT_READY,
+    ],
+    [
+      'is pending if the Backup is marked for deletion',
+      {
+        objects: [
+          restoreJob(),
+          backup(undefined, { metadata: { annotations: { 'minutehand.dev/deleting': LATE } } }),
+        ],
+      },
+      'pending',
+      NOT_READY,
+    ],
+    [
+      'is unreadable if Jobs cannot be listed',
+      { objects: [restoreJob(), ...READY], unreadable: ['batch/Job'] },
+      'unreadable',
+      [],
+    ],
+    [
+      'is unreadable if BackupJobs cannot be listed',
+      { objects: [restoreJob(), ...READY], unreadable: [`${GROUP}/BackupJob`] },
+      'unreadable',
+      [],
+    ],
+    [
+      'is only observed in observe mode, if its Backup is missing',
+      { objects: [restoreJob()], writer: 'observe' },
+      'observed',
+      [],
+    ],
+    [
+      'is only observed in observe mode, if its Job was deleted',
+      { objects: [restoreJob(jobCreatedStatus('back-restore'))], writer: 'observe' },
+      'observed',
+      [],
     ],
     ['is pending if the Backup has no phase', { objects: [restoreJob(), backup({})] }, 'pending', NOT_READY],
     [
@@ -299,4 +335,26 @@ describe('the warning about a RestoreJob created in the future', () => {
     const objects = [restoreJob({}, { metadata: { creationTimestamp } }), ...READY];
     expect(planOrder({ objects }).findings).toEqual([]);
   });
+});
+
+test.each([
+  ['a running backup of its target', 'pending', {}],
+  ['a running backup of another application', 'started', { name: 'carts' }],
+  ['a backup whose Job is complete', 'started', { job: jobEnd('Complete') }],
+  ['a backup whose Job has failed', 'started', { job: jobEnd('Failed') }],
+  [
+    'a running backup that the restore command has allowed',
+    'started',
+    { annotations: { 'minutehand.dev/manual': 'true' } },
+  ],
+])('beside %s, a RestoreJob is %s', (_title, state, { name = 'sessions', job = {}, annotations = {} }) => {
+  const spec = { applicationRef: { kind: 'Redis', name }, backupClassName: 'silver' };
+  const objects = [
+    restoreJob({}, { metadata: { annotations } }),
+    ...READY,
+    backupJob(jobCreatedStatus(), { spec }),
+    batchJob(job),
+  ];
+  const plans = JOB_DRIVER.works(inputOf({ objects }));
+  expect(plans.find(({ type }) => type.kind === 'RestoreJob').state).toBe(state);
 });

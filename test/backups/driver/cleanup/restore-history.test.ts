@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { JOB_DRIVER } from '#backups/driver/index.ts';
+import { GROUP, inputOf } from '#test/backups/driver/support/given.ts';
+import { Series, TERMINATING } from '#test/backups/support/series.ts';
+
+/** Returns the positions of the RestoreJobs that a tick deletes, with a history limit of 1. */
+function pruned(phases, { change = undefined, ...options } = {}) {
+  const series = new Series({ 'restore-history-limit': '1' }).nights(1);
+  for (const phase of phases.split(' ')) {
+    const { metadata, status } = series.restore(0, phase).restores.at(-1);
+    const { name } = metadata;
+    const record = JSON.stringify({ name, uid: name, phase, plan: 'db' });
+    Object.assign(metadata, { uid: name, annotations: { 'minutehand.dev/record': record } });
+    status.completedAt = series.time;
+  }
+  change?.(series);
+  const plans = JOB_DRIVER.works(inputOf({ objects: series.objects, now: series.time, ...options }));
+  const deleting = plans.filter(({ steps }) => steps.some(({ verb }) => verb === 'delete'));
+  return deleting.map(({ source }) => series.restores.indexOf(source.object));
+}
+
+test.each([
+  ['Succeeded', []],
+  ['Succeeded Succeeded Succeeded', [0, 1]],
+  ['Succeeded Running', []],
+  ['Succeeded Failed', [0]],
+  ['Failed Failed', []],
+  ['Failed Succeeded', [0]],
+  ['Succeeded Failed Failed', [0]],
+  ['Failed Succeeded Failed', [0, 1]],
+])('of the restores "%s", oldest first, a limit of 1 deletes %j', (phases, expected) => {
+  expect(pruned(phases)).toEqual(expected);
+});
+
+test.each([
+  ['the driver only observes', { writer: 'observe' }],
+  ['Backups are unreadable', { unreadable: [`${GROUP}/Backup`] }],
+  ['Plans are unreadable', { unreadable: [`${GROUP}/Plan`] }],
+  ['the Plan has no limit', { change: (s) => s.patch(s.plan, 'metadata', { annotations: {} }) }],
+  ['the newer one is terminating', { change: (s) => s.patch(s.restores[1], 'metadata', TERMINATING) }],
+  ['the older one has no record', { change: (s) => s.patch(s.restores[0], 'metadata', { annotations: {} }) }],
+])('neither of two restores is deleted if %s', (_title, options) => {
+  expect(pruned('Succeeded Succeeded', options)).toEqual([]);
+});

@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { checkExpiry } from '#backups/driver/cleanup/self-check.ts';
+import { FAILED, LOST, PASSED, Series } from '#test/backups/support/series.ts';
+
+const KEPT = 'a Backup that its retention keeps';
+const NEWEST = 'the newest Backup';
+
+function problemOfOldest({ backups, input }, count = 1) {
+  return checkExpiry(backups.slice(0, count), input).get(backups[0]) ?? 'nothing';
+}
+
+test.each([
+  ['latest=1', '2026-03-01T03:00', '2026-03-01T03:01', 'nothing'],
+  ['latest=2', '2026-03-01T03:00', '2026-03-01T03:01', KEPT],
+  ['hourly=2', '2026-03-01T03:00', '2026-03-01T03:59', 'nothing'],
+  ['hourly=2', '2026-03-01T03:59', '2026-03-01T04:00', KEPT],
+  ['daily=2', '2026-03-01T00:00', '2026-03-01T23:59', 'nothing'],
+  ['daily=2', '2026-03-01T23:59', '2026-03-02T00:00', KEPT],
+  ['daily=1', '2026-03-01T23:59', '2026-03-02T00:00', 'nothing'],
+  ['weekly=2', '2026-03-02T00:00', '2026-03-08T23:59', 'nothing'],
+  ['weekly=2', '2026-03-08T23:59', '2026-03-09T00:00', KEPT],
+  ['monthly=2', '2026-03-01T00:00', '2026-03-31T23:59', 'nothing'],
+  ['monthly=2', '2026-03-31T23:59', '2026-04-01T00:00', KEPT],
+  ['yearly=2', '2026-01-01T00:00', '2026-12-31T23:59', 'nothing'],
+  ['yearly=2', '2026-12-31T23:59', '2027-01-01T00:00', KEPT],
+])('with %s and Backups of %s and %s, deleting the first reports %s', (retention, first, second, problem) => {
+  const series = new Series({ retention });
+  for (const time of [first, second]) series.nights(1).patchNewest('spec', { takenAt: `${time}:00Z` });
+  expect(problemOfOldest(series)).toBe(problem);
+});
+
+test.each([
+  [
+    'a suspended Plan',
+    'a Backup without an active retention',
+    (s) => s.nights(2).annotate({ suspend: 'true' }),
+  ],
+  ['a later one that is deleted too', NEWEST, (s) => s.nights(2), 2],
+  ['a later one of another application', NEWEST, (s) => s.nights(1).retarget({ name: 'new' }).nights(1)],
+  ['a later one that is lost', NEWEST, (s) => s.nights(1).nights(1, LOST)],
+  ['two lost ones', 'nothing', (s) => s.nights(2, LOST)],
+  ['a failed test and a later lost one', 'nothing', (s) => s.nights(1, FAILED).nights(1, LOST)],
+  ['one passed test', 'the newest verified Backup', (s) => s.nights(1, PASSED).nights(1)],
+  ['two passed tests', 'nothing', (s) => s.nights(2, PASSED).nights(1)],
+])('with %s, deleting the oldest Backup reports %s', (_title, problem, story, count = 1) => {
+  expect(problemOfOldest(story(new Series({ retention: 'latest=1' })), count)).toBe(problem);
+});
