@@ -45,7 +45,17 @@ ${lines.map(lineSvg).join('\n')}
 `;
 }
 
+/** The timeline without its chart of starts per minute, which is nearly empty for so few schedules. */
+async function calendarSvg(): Promise<string> {
+  const svg = await outputOf('timeline -A --window 4d -o svg');
+  const chart = /^<g><text class="head" x="\d+" y="(\d+)">Starts per minute.*\n/m.exec(svg);
+  if (chart === null) throw new Error('the timeline has no chart of starts to cut off');
+  const height = Number(chart[1]) - MARGIN;
+  const size = `viewBox="0 0 $1 ${height}" width="$1" height="${height}"`;
+  return svg.replace(chart[0], '').replace(/viewBox="[^"]*" width="(\d+)" height="\d+"/, size);
+}
+
 export const PICTURES: readonly Generated[] = [
   { path: 'docs/images/status.svg', make: () => terminalSvg('status -A') },
-  { path: 'docs/images/timeline.svg', make: () => outputOf('timeline -A -o svg') },
+  { path: 'docs/images/timeline.svg', make: calendarSvg },
 ];

@@ -97,14 +97,26 @@ function bandShape(
 
 const MARGIN = 24;
 const NAMES = 300;
-const CALENDAR = 1000;
-const WIDTH = MARGIN * 2 + NAMES + CALENDAR;
+const CALENDAR = { least: 572, most: 1000, perDay: 143 };
 const LINE = 15;
 const HEAT_ROW = 11;
 
-/** Widths in characters of the name column and of a full line. */
+/** The width of the name column in characters, and a generous width of one character. */
 const NAME_CHARACTERS = 46;
-const LINE_CHARACTERS = 190;
+const CHARACTER = 7;
+
+/** A short window gives a narrower image, whose text stays readable in a page. */
+function calendarWidth({ days }: Timeline): number {
+  return Math.min(CALENDAR.most, Math.max(CALENDAR.least, days.length * CALENDAR.perDay));
+}
+
+function rightEdge(timeline: Timeline): number {
+  return MARGIN + NAMES + calendarWidth(timeline);
+}
+
+function charactersIn(width: number): number {
+  return Math.floor(width / CHARACTER);
+}
 
 /** An SVG fragment and its bottom coordinate. */
 interface Block {
@@ -130,8 +142,9 @@ function textLines(lines: readonly string[], kind: string, x: number, y: number)
   return lines.map(element).join('');
 }
 
-function dayBoxes({ days }: Timeline): readonly Omit<DayBox, 'y'>[] {
-  const width = CALENDAR / Math.max(1, days.length);
+function dayBoxes(timeline: Timeline): readonly Omit<DayBox, 'y'>[] {
+  const { days } = timeline;
+  const width = calendarWidth(timeline) / Math.max(1, days.length);
   return days.map((day, index) => ({
     day,
     x: Math.round((MARGIN + NAMES + index * width) * 10) / 10,
@@ -157,7 +170,7 @@ function rowBlock(row: TimelineRow, timeline: Timeline, top: number): Block {
   const lines =
     row.why === undefined
       ? []
-      : chunks([noSlotReasonText(row), ...scheduleNotes(row)].join('; '), LINE_CHARACTERS - 50);
+      : chunks([noSlotReasonText(row), ...scheduleNotes(row)].join('; '), charactersIn(calendarWidth(timeline)));
   const height = Math.max(names.length + below.length, lines.length) * LINE + 8;
   const y = top + height / 2;
   const drawn = dayBoxes(timeline).flatMap((box, index) =>
@@ -165,7 +178,7 @@ function rowBlock(row: TimelineRow, timeline: Timeline, top: number): Block {
   );
   const text = [
     '<g>',
-    `<line class="line" x1="${MARGIN}" x2="${WIDTH - MARGIN}" y1="${top}" y2="${top}"/>`,
+    `<line class="line" x1="${MARGIN}" x2="${rightEdge(timeline)}" y1="${top}" y2="${top}"/>`,
     textLines(names, '', MARGIN, top + LINE),
     textLines(below, 'muted small', MARGIN, top + LINE * (names.length + 1)),
     textLines(lines, 'muted', MARGIN + NAMES + 4, top + LINE),
@@ -188,21 +201,29 @@ function grid(timeline: Timeline, top: number, bottom: number): string {
 }
 
 function legend(timeline: Timeline, top: number): Block {
-  let x = MARGIN + 8;
-  const items = usedSlotStyles(timeline).map((look) => {
-    const item = `${markShape(look, x, top + 16)}<text x="${x + 12}" y="${top + 20}">${encodeEntities(look.label)}</text>`;
-    x += 40 + look.label.length * 6.5;
-    return item;
-  });
+  const entries: { label: string; look?: SlotStyle }[] = usedSlotStyles(timeline).map((look) => ({ label: look.label, look }));
   const bars = barLegendText(timeline);
-  if (bars !== undefined) items.push(`<text x="${x - 8}" y="${top + 20}">${bars}</text>`);
-  return { text: items.join(''), bottom: items.length === 0 ? top : top + 32 };
+  if (bars !== undefined) entries.push({ label: bars });
+  const items: string[] = [];
+  let x = MARGIN;
+  let y = top + 20;
+  for (const { label, look } of entries) {
+    const width = 40 + label.length * 6.5;
+    if (x + width > rightEdge(timeline)) {
+      x = MARGIN;
+      y += 20;
+    }
+    if (look) items.push(markShape(look, x + 8, y - 4));
+    items.push(textLines([label], '', look ? x + 20 : x, y));
+    x += width;
+  }
+  return { text: items.join(''), bottom: items.length === 0 ? top : y + 12 };
 }
 
 /** Starts per minute of the day: hours down, minutes across. */
 function heat(timeline: Timeline, top: number): Block {
   const { starts } = timeline;
-  const width = CALENDAR / 60;
+  const width = calendarWidth(timeline) / 60;
   const cells = [...Array(24).keys()].flatMap((hour) => {
     const y = top + 44 + hour * HEAT_ROW;
     const label = `<text class="muted small" x="${MARGIN}" y="${y + 9}">${minuteText(hour * 60)}</text>`;
@@ -221,7 +242,7 @@ function heat(timeline: Timeline, top: number): Block {
   const lines = [
     busiestMinuteSentence(timeline),
     ...starts.peaks.map((peak) => `${minuteText(peak.minute)}: ${peakText(peak, timeline)}`),
-  ].flatMap((line) => chunks(line, LINE_CHARACTERS));
+  ].flatMap((line) => chunks(line, charactersIn(rightEdge(timeline))));
   const below = top + 44 + 24 * HEAT_ROW + 20;
   const title = `<text class="head" x="${MARGIN}" y="${top + 30}">Starts per minute of the day: hours down, minutes across; the stronger the colour the more, ${starts.most} at most</text>`;
   return {
@@ -237,7 +258,9 @@ export function timelineSvg(timeline: Timeline, options: UnreadOptions = {}): st
   const missing = rows.length === 0 ? noneText(options) : incompleteText(options);
   const lines = `${countsText(timeline)}. ${busiestMinuteSentence(timeline)}`;
   const description = missing === undefined ? lines : `${lines} ${missing}`;
-  const top = 92;
+  const width = rightEdge(timeline) + MARGIN;
+  const summary = chunks(description, charactersIn(rightEdge(timeline)));
+  const top = 77 + summary.length * LINE;
   const blocks: Block[] = [];
   let bottom = top;
   for (const row of rows) {
@@ -248,13 +271,13 @@ export function timelineSvg(timeline: Timeline, options: UnreadOptions = {}): st
   const marks = legend(timeline, bottom + 4);
   const starts = heat(timeline, marks.bottom);
   const height = Math.ceil(starts.bottom + MARGIN);
-  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${height}" width="${WIDTH}" height="${height}" role="img" aria-labelledby="title description">
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" aria-labelledby="title description">
 <title id="title">${escapeMarkup(title)}</title>
 <desc id="description">${escapeMarkup(description)}</desc>
 <style>${SVG_STYLE}</style>
-<rect class="page" width="${WIDTH}" height="${height}"/>
+<rect class="page" width="${width}" height="${height}"/>
 <text class="title" x="${MARGIN}" y="36">${escapeMarkup(title)}</text>
-<text class="muted" x="${MARGIN}" y="56">${escapeMarkup(description)}</text>
+${textLines(summary, 'muted', MARGIN, 56)}
 ${head(timeline, top - 8)}
 ${grid(timeline, top, bottom)}
 ${blocks.map(({ text }) => text).join('\n')}

@@ -33,6 +33,10 @@ test('the timeline SVG has a title, a description and its labels as text element
   expect(unbalanced(SVG)).toEqual([]);
 });
 
+test('the timeline SVG of three days fits the width of a page', () => {
+  expect(Number(/ width="(\d+)"/.exec(SVG)[1])).toBeLessThan(950);
+});
+
 test('the timeline does not repeat the zone of a CRON_TZ prefix', () => {
   const objects = [
     policy('prefixed', { schedule: 'CRON_TZ=Europe/Berlin 0 3 * * *' }),
