@@ -7,6 +7,7 @@ import type { FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import { planExitCode } from '#cli/tick-exit-code.ts';
 import type { ApplyReport } from '#core/change/applied.ts';
+import { countApplied } from '#core/change/applied-document.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import { type Shard, shardText } from '#core/reconcile/shard.ts';
 import { plural } from '#core/text/plural.ts';
@@ -16,7 +17,10 @@ import { type PlanTextOptions, type PlanView, planText } from '#render/plan/plan
 import { quietText } from '#render/plan/quiet-text.ts';
 import { present, printResult } from './present.ts';
 
-type TickTextOptions = PlanTextOptions & ApplyTextOptions & { readonly shard?: Shard | undefined };
+type TickTextOptions = PlanTextOptions & ApplyTextOptions & {
+readonly shard?: Shard | undefined;
+/** The tick used a state directory. */
+readonly isDirectory?: boolean };
 
 function tickText(plan: PlanView, report: ApplyReport, options: TickTextOptions): string {
   const idle = report.schedules.length + report.works.length === 0 && options.failedReads !== true;
@@ -30,6 +34,12 @@ function tickText(plan: PlanView, report: ApplyReport, options: TickTextOptions)
 
 function shardLine(shard: Shard | undefined): string {
   return shard === undefined ? '' : `Shard ${shardText(shard)}: objects in other shards are not included.\n`;
+}
+
+/** A user of kubectl expects -f to apply the manifests to the cluster. */
+function directoryLine(report: ApplyReport, { isDirectory }: TickTextOptions): string {
+  const hasWritten = isDirectory && countApplied(report).done > 0;
+  return hasWritten ? 'This tick wrote to the state directory, and not to a cluster.\n' : '';
 }
 
 /** Summarizes pruning. The diagnostics list the objects. */
@@ -51,6 +61,7 @@ export function reconcileText(
     lag === undefined ? '' : lagText(lag),
     shardLine(options.shard),
     tickText(reconciliation, outcome.report, options),
+    directoryLine(outcome.report, options),
     prunedText(outcome.changeSet),
     options.dryRun ? SERVER_DRY_RUN_FOOTER : '',
   ].join('');

@@ -37,7 +37,7 @@ describe('reconcile', () => {
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toContain('fired  EtcdDefragPolicy vault-a/nightly (StampedRun)');
     expect(stdout).toContain('+ create        EtcdDefrag vault-a/nightly-1781060400');
-    expect(stdout).toMatch(/\n3 changes applied\.\n$/);
+    expect(stdout).toMatch(/\n3 changes applied\.\nThis tick wrote to the state directory, and not to a cluster\.\n$/);
     const group = 'state/etcd-operator.cozystack.io';
     expect(Object.keys(await stateOf(cwd))).toEqual([
       `${group}/etcddefrag/vault-a/nightly-1781060400.json`,

@@ -37,7 +37,7 @@ test("the process exits with the tick's code even if a receiver hangs", async ()
   const { ended } = await start(['--pushgateway', url, '--ping-fail', url, '--fail-on', 'invalid']);
   const { code, stdout, stderr } = await ended;
   expect(code).toBe(3);
-  expect(stdout).toMatch(/changes applied\.\n$/);
+  expect(stdout).toMatch(/changes applied\.\n.*not to a cluster\.\n$/);
   expect(stderr.match(/no response within 2 s\n/g)).toHaveLength(2);
 });
 
@@ -48,7 +48,7 @@ test('SIGTERM during a push cancels it immediately', async () => {
   child.kill('SIGTERM');
   const { code, stdout, stderr } = await ended;
   expect(code).toBe(0);
-  expect(stdout).toMatch(/changes applied\.\n$/);
+  expect(stdout).toMatch(/changes applied\.\n.*not to a cluster\.\n$/);
   expect(stderr).toContain('could not be sent: cancelled before a response arrived\n');
 });
 
@@ -63,7 +63,7 @@ test('the process exits even if a DNS lookup hangs', async () => {
   const { ended } = await start(['--ping', 'http://ping.invalid/'], preload);
   const { code, stdout, stderr } = await ended;
   expect(code).toBe(0);
-  expect(stdout).toMatch(/changes applied\.\n$/);
+  expect(stdout).toMatch(/changes applied\.\n.*not to a cluster\.\n$/);
   expect(stderr).toContain('the ping to ping.invalid could not be sent: no response within 2 s\n');
 });
 
