@@ -30,6 +30,13 @@ export function databaseWorkload(name: string, variable: string, secret = 'login
   return { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name }, spec };
 }
 
+/** The StatefulSet that the Plans in the README and the guides name. */
+export function postgresWorkload() {
+  const workload = databaseWorkload('db-postgresql', 'POSTGRES_PASSWORD');
+  workload.spec.template.spec.containers[0].image = 'postgres:17';
+  return workload;
+}
+
 /** The commands of a user who follows the guide in the namespace "shop". */
 export function guideCommands(server: () => ApiServer) {
   const kubectl = (line: string, input?: object) =>

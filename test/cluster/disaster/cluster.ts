@@ -20,6 +20,8 @@ const DAY = 86_400;
 /** The first slot is about half a day away, whenever the test runs. */
 const FIRST_SLOT = (Math.floor(Date.now() / 3_600_000) + 12) * 3600;
 
+export const NIGHTLY = `0 ${(FIRST_SLOT % DAY) / 3600} * * *`;
+
 const APPLICATIONS = [
   ['orders', 'postgres-17', 'POSTGRES_PASSWORD', { databases: 'app' }],
   ['sessions', 'redis-7', 'REDIS_PASSWORD'],
@@ -47,7 +49,7 @@ function plan(
     spec: {
       applicationRef: { ...type, name },
       backupClassName,
-      schedule: { cron: `0 ${(FIRST_SLOT % DAY) / 3600} * * *` },
+      schedule: { cron: NIGHTLY },
     },
   };
 }
@@ -93,6 +95,8 @@ export async function startCluster(bucket: string, secrets, plans = PLANS) {
   ];
   const manifest = { apiVersion: 'v1', kind: 'List', items: objects };
   await until('Plans are served', () => kubectl('apply -f -', manifest).catch(() => undefined));
+  // The first list of a new kind can get a 429.
+  await until('the lists are ready', () => Promise.all([BACKUP_JOB, RESTORE_JOB].map(list)).catch(() => undefined));
   const { config, account } = await installedAccount();
   // The chart mounts the sink's URL as a file.
   await writeFile(config, (await readFile(config, 'utf8')).replace(/urlFile: .*/, 'urlEnv: SINK_URL'));
