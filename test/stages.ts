@@ -40,6 +40,7 @@ export const ONLY_LONG = files(
   'system/strategies/layouts/layouts.slow',
   'cluster/backups/{every-engine,hosted,lost-backups,major-upgrade,round-trip}',
   'cluster/chart-life/{crd-owners,upgrades}',
+  'cluster/disaster/guides',
   'cluster/{bad-day/*,soak/*,built-in-controller,faults}',
   'compatibility/{backups,recordings}.slow',
   'review/merge/observed.slow',

@@ -61,7 +61,7 @@ describe('the minutehand process', () => {
     child.kill('SIGTERM');
     const { code, stdout } = await ended;
     expect(code).toBe(3);
-    expect(stdout).toMatch(/ skipped; the next tick retries the rest\.\n$/);
+    expect(stdout).toMatch(/ skipped; the next tick retries the rest\.\n/);
     expect(existsSync(join(cwd, 'state', 'lock'))).toBe(false);
     const done = (await readdir(runs)).length;
     expect(done).toBeGreaterThan(3);

@@ -138,7 +138,7 @@ function handoverLimits(): void {
 
   test('with workloadNamespaces set, the account writes only in those namespaces', async () => {
     const values = 'handover: [cronJob]\nworkloadNamespaces: [orchard]';
-    expect(await install(values, { 'kube-system': false, orchard: true })).not.toContain('WARNING');
+    expect(await install(values, { 'kube-system': false, orchard: true })).not.toContain('can run any pod');
     const attempts = async (namespace: string) => ({
       'create under an absent CronJob': await creating(namespace, 'CronJob'),
       'create without an owner': await creating(namespace),

@@ -163,7 +163,12 @@ async function runTick(
   // The JSON log replaces the text output.
   if (flags.output !== 'text' || !isJson())
     await printResult(io, flags, result, (style) =>
-      reconcileText(result, { ...style, shard, dryRun: dryRun === 'server', isDirectory: store.kind === 'directory' }),
+      reconcileText(result, {
+        ...style,
+        shard,
+        dryRun: dryRun === 'server',
+        isDirectory: store.kind === 'directory',
+      }),
     );
   const problems =
     isJson() || io.env['KUBERNETES_SERVICE_HOST']

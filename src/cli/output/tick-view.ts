@@ -17,10 +17,12 @@ import { type PlanTextOptions, type PlanView, planText } from '#render/plan/plan
 import { quietText } from '#render/plan/quiet-text.ts';
 import { present, printResult } from './present.ts';
 
-type TickTextOptions = PlanTextOptions & ApplyTextOptions & {
-readonly shard?: Shard | undefined;
-/** The tick used a state directory. */
-readonly isDirectory?: boolean };
+type TickTextOptions = PlanTextOptions &
+  ApplyTextOptions & {
+    readonly shard?: Shard | undefined;
+    /** The tick used a state directory. */
+    readonly isDirectory?: boolean;
+  };
 
 function tickText(plan: PlanView, report: ApplyReport, options: TickTextOptions): string {
   const idle = report.schedules.length + report.works.length === 0 && options.failedReads !== true;

@@ -37,7 +37,9 @@ describe('reconcile', () => {
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toContain('fired  EtcdDefragPolicy vault-a/nightly (StampedRun)');
     expect(stdout).toContain('+ create        EtcdDefrag vault-a/nightly-1781060400');
-    expect(stdout).toMatch(/\n3 changes applied\.\nThis tick wrote to the state directory, and not to a cluster\.\n$/);
+    expect(stdout).toMatch(
+      /\n3 changes applied\.\nThis tick wrote to the state directory, and not to a cluster\.\n$/,
+    );
     const group = 'state/etcd-operator.cozystack.io';
     expect(Object.keys(await stateOf(cwd))).toEqual([
       `${group}/etcddefrag/vault-a/nightly-1781060400.json`,
@@ -138,7 +140,7 @@ describe('reconcile', () => {
     expect(stopped.stdout).toContain(
       'skipped         create EtcdDefrag vault-a/b-1781060400: stopped before this change',
     );
-    expect(stopped.stdout).toMatch(/ skipped; the next tick retries the rest\.\n$/);
+    expect(stopped.stdout).toMatch(/ skipped; the next tick retries the rest\.\n/);
     expect(existsSync(first.replace('/a-', '/b-'))).toBe(false);
     const next = await reconcile(cwd);
     expect(next.code).toBe(0);

@@ -73,7 +73,10 @@ function define() {
   });
 
   test("installs without an image, and Helm's notes show the same loop", async () => {
-    const commands = SET_UP.replace('https://s3.example.com', services.secrets['backup-s3'].RCLONE_S3_ENDPOINT)
+    const commands = SET_UP.replace(
+      'https://s3.example.com',
+      services.secrets['backup-s3'].RCLONE_S3_ENDPOINT,
+    )
       .replace('=KEY', '=key')
       .replace('=SECRET', '=secret');
     const notes = await newcomer.run(quickly(commands));
@@ -139,7 +142,12 @@ function define() {
     expect(received.map(({ path }) => path)).toEqual(['/UUID']);
   });
 
-  test.each(withRepetitions([['heartbeat.url=', true]], [['heartbeat.url=,extraArgs={--ping=http://ping.example}', false]]))("with %s, Helm's notes warn that backups have no heartbeat: %s", async (values, warns) => {
+  test.each(
+    withRepetitions(
+      [['heartbeat.url=', true]],
+      [['heartbeat.url=,extraArgs={--ping=http://ping.example}', false]],
+    ),
+  )("with %s, Helm's notes warn that backups have no heartbeat: %s", async (values, warns) => {
     const upgrade = `helm upgrade minutehand charts/minutehand -n minutehand --reuse-values --set '${values}'`;
     const output = await newcomer.run(quickly(`${upgrade} --dry-run=server`));
     expect(output.includes('WARNING: There is no heartbeat')).toBe(warns);

@@ -96,7 +96,9 @@ export async function startCluster(bucket: string, secrets, plans = PLANS) {
   const manifest = { apiVersion: 'v1', kind: 'List', items: objects };
   await until('Plans are served', () => kubectl('apply -f -', manifest).catch(() => undefined));
   // The first list of a new kind can get a 429.
-  await until('the lists are ready', () => Promise.all([BACKUP_JOB, RESTORE_JOB].map(list)).catch(() => undefined));
+  await until('the lists are ready', () =>
+    Promise.all([BACKUP_JOB, RESTORE_JOB].map(list)).catch(() => undefined),
+  );
   const { config, account } = await installedAccount();
   // The chart mounts the sink's URL as a file.
   await writeFile(config, (await readFile(config, 'utf8')).replace(/urlFile: .*/, 'urlEnv: SINK_URL'));

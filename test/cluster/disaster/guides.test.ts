@@ -56,7 +56,10 @@ async function define() {
     const services = await startServices(resources.start);
     onTestFinished(() => services.stop());
     await services.sql('CREATE DATABASE orders');
-    await services.sql('CREATE TABLE items AS SELECT n, md5(n::text) FROM generate_series(1, 20000) n', 'orders');
+    await services.sql(
+      'CREATE TABLE items AS SELECT n, md5(n::text) FROM generate_series(1, 20000) n',
+      'orders',
+    );
     const shop = await startShop(services);
     await shop.night(1);
     expectShown('backups', [
@@ -81,7 +84,9 @@ async function define() {
 
     const [{ takenAt }] = (await shop.json('get backups -n shop')).backups;
     const before = `${takenAt.slice(0, 13)}:00:00Z`;
-    const restored = await shop.output(`restore plan/db -n shop --before ${before} --backup-first --wait 30m --yes`);
+    const restored = await shop.output(
+      `restore plan/db -n shop --before ${before} --backup-first --wait 30m --yes`,
+    );
     const [{ metadata }] = await shop.items('restorejobs');
     expectShown('restore', [restored, await shop.output(`explain restorejob/${metadata.name} -n shop`)]);
   }, 900_000);

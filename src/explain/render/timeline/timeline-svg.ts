@@ -170,7 +170,10 @@ function rowBlock(row: TimelineRow, timeline: Timeline, top: number): Block {
   const lines =
     row.why === undefined
       ? []
-      : chunks([noSlotReasonText(row), ...scheduleNotes(row)].join('; '), charactersIn(calendarWidth(timeline)));
+      : chunks(
+          [noSlotReasonText(row), ...scheduleNotes(row)].join('; '),
+          charactersIn(calendarWidth(timeline)),
+        );
   const height = Math.max(names.length + below.length, lines.length) * LINE + 8;
   const y = top + height / 2;
   const drawn = dayBoxes(timeline).flatMap((box, index) =>
@@ -201,7 +204,10 @@ function grid(timeline: Timeline, top: number, bottom: number): string {
 }
 
 function legend(timeline: Timeline, top: number): Block {
-  const entries: { label: string; look?: SlotStyle }[] = usedSlotStyles(timeline).map((look) => ({ label: look.label, look }));
+  const entries: { label: string; look?: SlotStyle }[] = usedSlotStyles(timeline).map((look) => ({
+    label: look.label,
+    look,
+  }));
   const bars = barLegendText(timeline);
   if (bars !== undefined) entries.push({ label: bars });
   const items: string[] = [];
