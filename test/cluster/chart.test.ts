@@ -93,7 +93,9 @@ function define(): void {
     const { url, received } = await startReceiver();
     await install(`notifications: {url: "${url}/s3cret"}`);
     // No controller starts its Jobs, so the CronJob is overdue after a week.
-    days += 8;
+    days += 7;
+    // The first tick after this gap starts the chat's wait, and the next gap does not restart it.
+    await tick();
     const log = await tick();
     expect(received.map(({ body }) => JSON.parse(String(body)).text)).toEqual([
       expect.stringMatching(/`CronJob default\/odd` is overdue/),
