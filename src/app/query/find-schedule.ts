@@ -30,13 +30,14 @@ export interface FoundSchedule {
 }
 
 function notFoundMessage(
-  { ports, tick, config, changeSet: { schedules, diagnostics } }: Evaluation,
+  { ports, tick, config, origin, changeSet: { schedules, diagnostics } }: Evaluation,
   ref: ObjectRef,
 ): string {
   const unselected = tick.leftOut.filter((key) => matchesRef(key, ref)).sort(compareKeys);
   const names = schedules
     .filter(({ key }) => ref.types.some(({ kind }) => kind === key.kind))
     .map(({ key }) => key.name);
+  const isAbsent = ref.types.every((type) => tick.observed.get(typeId(type))?.state === 'absent');
   return [
     `no ${kindNames(ref)} named ${ref.name} was found`,
     diagnostics.some(({ code }) => code === 'ListUnreadable') ? ' in the lists that could be read' : '',
@@ -44,6 +45,7 @@ function notFoundMessage(
     unselected.length === 0
       ? didYouMean(ref.name, names)
       : `; excluded by the namespace or selector: ${unselected.map(keyText).join(', ')}`,
+    isAbsent && origin === 'cluster' ? '; the cluster lacks its CRD' : '',
     ...ports.kinds
       .filter((kind) => ref.types.includes(kind.resource) && config.modes[kind.id] === 'off')
       .map(({ id }) => `; the configuration sets ${configKeyOf(id)}: off`),

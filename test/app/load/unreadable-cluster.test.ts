@@ -231,3 +231,10 @@ describe('a namespace without schedules', () => {
     expect(stdout).toContain('No schedules were found.');
   });
 });
+
+test('run of a kind that the cluster does not serve names the missing CRD', async ({ onTestFinished }) => {
+  const server = await fakeApiServer({ kinds: [EVENT] });
+  onTestFinished(() => server.close());
+  const { stderr } = await run(server.url, ['run', 'etcddefragpolicy/tidy']);
+  expect(stderr).toContain('was found; the cluster lacks its CRD');
+});
