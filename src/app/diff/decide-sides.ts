@@ -78,7 +78,7 @@ function withAges(listing: Listing, live: Listing | undefined): Listing {
   return { ...listing, objects };
 }
 
-/** Decides a tick for the manifests. An unreadable live list stays unreadable. */
+/** Decides a tick for the manifests. An unreadable live list stays unreadable. A kind without a CRD has only the declared objects. */
 async function decide(
   manifests: readonly SourcedObject[],
   { input, request }: ConfiguredSide,
@@ -103,7 +103,7 @@ async function decide(
           ...store,
           list: async (type) => {
             const listing = live.get(typeId(type));
-            if (listing !== undefined && listing.state !== 'read') return listing;
+            if (listing?.state === 'unreadable') return listing;
             return withAges(await store.list(type), listing);
           },
         };

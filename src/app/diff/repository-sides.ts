@@ -28,6 +28,7 @@ import { changedReferents } from './changed-referents.ts';
 import { schedulesAndData } from './incidental-problems.ts';
 import { isLost, lostTargetChanges } from './lost-targets.ts';
 import { mergeTarget, type TargetMerge, type TargetPair } from './merge-target.ts';
+import { findObjectMoves, withObjectMoves, withoutMovedObjects } from './moved-objects.ts';
 import type { DiffRequest } from './request.ts';
 import { type SideSource, sideName } from './side.ts';
 import { withTrials } from './trial-changes.ts';
@@ -214,9 +215,10 @@ export async function repositorySides(
   const paired = all.filter(([a]) => a === EMPTY_TARGET || remaining.includes(a));
   // Run history comes from a single cluster, so with it all targets are merged into one.
   const isOne = statuses !== undefined || paired.length === 0;
+  const moves = isOne ? [] : findObjectMoves(all);
   const whole: readonly TargetPair[] = isOne
     ? [[mergeTargets(remaining), mergeTargets(after.targets)]]
-    : paired;
+    : paired.map((pair) => withObjectMoves(pair, moves));
   const pairs = whole.map(
     ([a, b]): TargetPair => [comparable(a, b, after.targets), comparable(b, a, before.targets)],
   );
@@ -232,18 +234,25 @@ export async function repositorySides(
     const referentsIn = ({ objects }: Target) =>
       unresolvedRenders.length === 0 ? [] : objects.filter((one) => !one.isSchedule);
     const [old = [], fresh = []] = changedReferents([referentsIn(a), referentsIn(b)], unresolvedRenders);
-    return [...unresolvedChanges(a.unresolved, b.unresolved), ...unresolvedChanges(old, fresh)];
+    const partial = unresolvedChanges(a.partlyRendered ?? [], b.partlyRendered ?? []);
+    return [
+      ...unresolvedChanges(a.unresolved, b.unresolved),
+      ...unresolvedChanges(old, fresh),
+      ...partial.map((one) => ({ ...one, isPartlyRendered: true })),
+    ];
   };
   const { trials = [], problems = [], scheduleValues = [] } = after.changedFiles ?? {};
   const uncompared = whole.map((pair, index) =>
     withoutBase(pair, pairs[index]?.[1] ?? pair[1], after, knownTypes(read)),
   );
   const unresolved = distinctChanges([
-    ...lost.flatMap((one) => lostTargetChanges(one, dataTypes)),
+    ...lost.flatMap((one) => lostTargetChanges(withoutMovedObjects(one, moves), dataTypes)),
     ...pairs.flatMap((pair) => unresolvedIn(pair).map((one) => ({ ...one, ...label(pair[1]) }))),
     ...unresolvedChanges(unrenderedOnBothSides(before, after), unrenderedOnBothSides(after, before)),
   ]).map((one) =>
-    scheduleValues.includes(one.file) && !one.versionOnly ? { ...one, feedsSchedule: true } : one,
+    scheduleValues.includes(one.file) && !one.versionOnly && !one.isPartlyRendered
+      ? { ...one, feedsSchedule: true }
+      : one,
   );
   return {
     isTracked: after.isTracked,

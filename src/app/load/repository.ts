@@ -286,6 +286,7 @@ export function mergeTargets(targets: readonly Target[]): Target {
     locate: (object, path) =>
       targets.find(({ manifests }) => manifests.includes(object))?.locate(object, path),
     unresolved: targets.flatMap(({ unresolved }) => unresolved),
+    partlyRendered: targets.flatMap(({ partlyRendered = [] }) => partlyRendered),
     diagnostics: targets.flatMap(({ diagnostics }) => diagnostics),
   };
 }

@@ -1,6 +1,7 @@
 /** Decides whether a change concerns schedules or data at all. */
 
 import { isRepositoryError } from '#core/model/unresolved.ts';
+import { keyId } from '#core/object/key.ts';
 import { looksLikeCron } from '#core/text/cron-pattern.ts';
 import type { UnresolvedChange } from '#review/diff/compare/unresolved-changes.ts';
 import type { Diff, Tripped } from './diff.ts';
@@ -16,6 +17,19 @@ export function showsSchedule(one: UnresolvedChange): boolean {
 export function isRelevantInput(one: UnresolvedChange): boolean {
   if (showsSchedule(one) || one.change === 'unknown' || one.holdsData) return true;
   return isRepositoryError(one) && one.change !== 'changed';
+}
+
+/** Whether the input is, or may be, the cause of a guard's finding. */
+export function tripsGuard(one: UnresolvedChange, tripped: readonly Tripped[]): boolean {
+  const id = one.object && keyId(one.object);
+  return tripped.some(({ guard, schedules }) => {
+    if (guard.name === 'unresolved') return !one.isOnlyListed;
+    if (guard.name === 'unresolved-schedule') return one.touchesSchedule;
+    // These findings name the data, although the edit may be in the values of its backup operator.
+    const isAboutBackups = guard.name === 'unprotected' || guard.name === 'left-behind';
+    if (isAboutBackups && one.keys.length > 0 && !one.versionOnly) return true;
+    return schedules.some((key) => keyId(key) === id);
+  });
 }
 
 export function isRelevant(diff: Diff, tripped: readonly Tripped[]): boolean {

@@ -6,6 +6,14 @@ import type { RenderedDocument, RenderGap } from './documents.ts';
 import type { VariableLookup } from './flux/substitute.ts';
 import type { Identity } from './identity.ts';
 
+/** A source of Helm values that is encrypted, or is not in the repository. */
+export interface SecretInput {
+  /** Names the source. It contains no value. */
+  readonly description: string;
+  /** Changes with the reference, and with any content that the repository has. */
+  readonly digest: string;
+}
+
 /** Rendered documents, with the changes that Flux or Argo CD makes before applying them. */
 export interface RenderOutput {
   readonly documents: readonly RenderedDocument[];
@@ -21,6 +29,8 @@ export interface RenderOutput {
   readonly chart?: string | undefined;
   readonly packaged?: PackagedChart | undefined;
   readonly definedKinds?: readonly string[] | undefined;
+  /** The secret values that a chart was rendered without. */
+  readonly omitted?: SecretInput;
 }
 
 /** An object as Flux or Argo CD would apply it to a cluster. Unknown values are replaced with placeholders. */
@@ -58,6 +68,8 @@ export interface Scope extends Reader {
   readonly otherRepositories: Set<string>;
   /** Collects the inputs other than files, such as Helm values. A diff compares them if the rendering fails. */
   readonly content: Record<string, Json>;
+  /** Whether the release may be rendered without these values. */
+  readonly mayOmit?: (secrets: SecretInput) => boolean;
 }
 
 export type RenderStep = (scope: Scope) => Promise<RenderOutput>;

@@ -23,6 +23,7 @@ import {
   namedEntries,
 } from './named-entries.ts';
 import { type OpenedSide, openSide, type RepositoryVersion, requireDirectory } from './open-side.ts';
+import { unmatchedOmissions } from './partial-renders.ts';
 import { nameRenderers, type Renderer, runRenderer } from './renderer.ts';
 import { groupIntoTargets, type RenderedVersion, type Target } from './targets.ts';
 import { trackedWords } from './tracked-text.ts';
@@ -64,12 +65,12 @@ async function readSide(
   side: OpenedSide,
   known: Identity,
   request: RepositoryRequest,
-  workspace: Workspace,
+  shared: Pick<WalkContext, 'workspace' | 'allowsOmission'>,
   before: readonly RenderedEntryPoint[] = [],
 ): Promise<RenderedVersion> {
   const { checkout } = side;
   const { entries, charts = [] } = request;
-  const base = { checkout, workspace, isExcluded: excludeMatcher(request.exclude) };
+  const base = { ...shared, checkout, isExcluded: excludeMatcher(request.exclude) };
   const context = {
     ...base,
     identity: inferRepositoryIdentity(known, manifestFiles(base), checkout),
@@ -83,15 +84,22 @@ async function readSide(
   return { roots, context, shown: side.shown };
 }
 
+/** @param unmatched the `omissionId` of each release that an earlier reading could not compare */
 async function readSides(
   sides: readonly OpenedSide[],
   identity: Identity,
   request: RepositoryRequest,
   workspace: Workspace,
+  unmatched: readonly string[] = [],
 ): Promise<readonly RenderedVersion[]> {
+  // Without a second side, a missing value would look like a mistake, and a chart's default like the real schedule.
+  const allowsOmission = (id: string): boolean => sides.length > 1 && !unmatched.includes(id);
   const versions: RenderedVersion[] = [];
   for (const side of sides)
-    versions.push(await readSide(side, identity, request, workspace, versions[0]?.roots));
+    versions.push(await readSide(side, identity, request, { workspace, allowsOmission }, versions[0]?.roots));
+  const found = unmatchedOmissions(versions);
+  // The workspace has the results of the builds, so a second reading does not repeat them.
+  if (found.length > 0) return readSides(sides, identity, request, workspace, [...unmatched, ...found]);
   if (request.entries.length > 0) assertEntryPointsHaveEffect(versions.flatMap(({ roots }) => roots));
   return withoutWrongGuesses(versions);
 }

@@ -39,7 +39,7 @@ export interface Target {
   /** The names that its entry points would have as separate targets. */
   readonly aliases: readonly string[];
   /** Each file is named as reports show it. */
-  readonly entryPoints?: readonly Pick<RenderedEntryPoint, 'name' | 'file'>[];
+  readonly entryPoints?: readonly Pick<RenderedEntryPoint, 'name' | 'file' | 'isCluster'>[];
   /** It consists of a chart whose values files were chosen by their layout. */
   readonly isGuess?: boolean;
   /** Set if it is only a guess that something deploys the target: the file of its entry point. */
@@ -58,6 +58,8 @@ export interface Target {
   /** Finds the file that declares an object which the user needs, and which its build does not render. */
   readonly findUnused?: (user: RenderedObject, key: ObjectKey) => UnusedDeclaration | undefined;
   readonly unresolved: readonly (UnresolvedInput & HasOwnerChain)[];
+  /** In a diff, the releases that were rendered without their secret values. */
+  readonly partlyRendered?: readonly UnresolvedInput[];
   readonly diagnostics: readonly Diagnostic[];
 }
 
@@ -103,6 +105,7 @@ function sharesOf(root: RenderedEntryPoint): readonly TargetShare[] {
       ...objects.keys(),
       ...unresolvedRenders.keys(),
       ...root.manifests.map(({ cluster }) => cluster),
+      ...root.partialRenders.map(({ cluster }) => cluster),
     ]),
   ].map((cluster) => ({
     root,
@@ -358,6 +361,11 @@ function toTarget(
       .filter(({ file }) => file === undefined || !context.isExcluded(file))
       .map((item) => toUnresolved(item, share.root, context)),
   );
+  const partlyRendered = shares.flatMap((share) =>
+    share.root.partialRenders
+      .filter(({ cluster }) => cluster === share.cluster)
+      .map((item) => toUnresolved(item, share.root, context)),
+  );
   const unevaluated = shares
     .flatMap((share) => share.unresolvedRenders)
     .flatMap(({ owner, reason }): SourcedObject | [] => {
@@ -385,7 +393,11 @@ function toTarget(
   );
   return {
     name,
-    entryPoints: shares.map(({ root }) => ({ name: root.name, file: context.shown(root.file) })),
+    entryPoints: shares.map(({ root }) => ({
+      name: root.name,
+      file: context.shown(root.file),
+      isCluster: root.isCluster === true,
+    })),
     isGuess: shares.every(({ root }) => root.isGuess),
     guessedFrom: shares.every((share) => share.root.mayLackValues || share.root.isGuess) ? root : undefined,
     objects,
@@ -398,6 +410,7 @@ function toTarget(
         context.roots.some(({ used }) => used.has(file)),
       ),
     unresolved,
+    partlyRendered,
     diagnostics,
   };
 }

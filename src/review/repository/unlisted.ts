@@ -11,6 +11,7 @@ import { templatesOf } from './charts/values-files.ts';
 import { ancestors, type Checkout, filesBelow, isTestData, isWithin, joinPaths } from './checkout.ts';
 import type { RenderedEntryPoint } from './entry-point.ts';
 import { mayDeployUnrenderedFiles } from './entry-points.ts';
+import { formerPath, isOnlyMoved } from './moved-files.ts';
 import type { RenderedVersion } from './targets.ts';
 import { declaredKinds, definedTemplates, namesIn, valuePathsIn, withoutComments } from './text-search.ts';
 import { NOT_FOR_DEPLOYMENT } from './unused-declarations.ts';
@@ -144,14 +145,10 @@ function missedByApplication(file: string, base: Side, head: Side): Omission | u
   };
 }
 
-/** Whether `before` has the same file in a place where `checkout` does not. */
-function isMoved(file: string, before: Checkout, checkout: Checkout): boolean {
-  const content = (text: string): string => JSON.stringify(parseIfYaml(text));
-  return before.files
-    .filter(
-      (old) => posix.basename(old) === posix.basename(file) && !checkout.has(old) && !before.isLink(old),
-    )
-    .some((old) => content(before.text(old)) === content(checkout.text(file)));
+/** An example that gets an ordinary name is meant to be deployed, so it counts as new. */
+function isMoved(file: string, { workspace }: WalkContext): boolean {
+  const formerName = posix.basename(formerPath(file, workspace));
+  return !NOT_FOR_DEPLOYMENT.test(formerName) && isOnlyMoved(file, workspace);
 }
 
 /** Drops the overlays with a schedule that are entry points only because the kustomization above them omits them. */
@@ -162,7 +159,7 @@ export function withoutForgotten(
   const { checkout, workspace } = context;
   const [before = checkout] = workspace.sides;
   return roots.filter(({ file, objects }) => {
-    if (before.has(file) || !isKustomizationFile(file) || isMoved(file, before, checkout)) return true;
+    if (before.has(file) || !isKustomizationFile(file) || isMoved(file, context)) return true;
     const hasSchedule = objects.some(({ key }) =>
       workspace.scheduleTypes.some(({ kind }) => kind === key.kind),
     );
@@ -204,7 +201,7 @@ export function findUnlistedFiles(
     const schedule = scheduleKindsIn(text, context)[0] ?? (withSchedules.has(file) ? 'schedule' : undefined);
     const kind = schedule ?? declaredKinds(text).find(isData);
     const omission = kind === undefined ? undefined : omissionOf(file, schedule !== undefined);
-    if (omission === undefined || isMoved(file, before, checkout)) return [];
+    if (omission === undefined || isMoved(file, context)) return [];
     return {
       code: 'UnlistedFile',
       severity: 'warning',

@@ -95,6 +95,18 @@ function adviceFor(path: string, checkout: Checkout): string {
   return rendererAdvice(path, checkout) ?? advice;
 }
 
+function whyUnrendered(
+  path: string,
+  failedBuild: UnresolvedRender | undefined,
+  { checkout, workspace }: WalkContext,
+): string {
+  if (failedBuild)
+    return `a build that may deploy it fails: ${failedBuild.message}; fix that build, or pass --entry`;
+  const cause = 'nothing was found that deploys it';
+  const isRemoved = workspace.sides.at(-1)?.has(path) === false;
+  return isRemoved ? cause : `${cause}; ${adviceFor(path, checkout)}`;
+}
+
 /**
  * The unread files that look like schedules. If some Flux or Argo CD object was not followed, every changed file that
  * could feed a build is included too.
@@ -132,12 +144,15 @@ export function findUnrenderedFiles(
     return chart === undefined || used.has(joinPaths(chart, 'Chart.yaml')) ? file : chart;
   });
   const failedBuilds = unresolvedRenders.filter((one) => one.reason === 'build-failed' && hidesFiles(one));
+  // An unresolved release lists the changes to its values files itself, and knows which of them are secret.
+  const releaseValues = new Set(
+    unresolvedRenders.flatMap(({ reason, inputs = [] }) => (reason === 'unknown-values' ? inputs : [])),
+  );
   return [...new Set(units)].map((path): UnrenderedFile => {
     const isUnlisted = used.has(findKustomizationFile(posix.dirname(path), checkout) ?? '');
     const failedBuild = isUnlisted ? undefined : failedBuilds.find((one) => mayDeployThrough(one, path));
-    const why = failedBuild
-      ? `a build that may deploy it fails: ${failedBuild.message}; fix that build, or pass --entry`
-      : `nothing was found that deploys it; ${adviceFor(path, checkout)}`;
+    const why = whyUnrendered(path, failedBuild, context);
+    const ownFiles = filesBelow(checkout, path).filter((file) => !releaseValues.has(file));
     return {
       id: path,
       isUnlisted,
@@ -149,7 +164,7 @@ export function findUnrenderedFiles(
       file: shown(checkout.isDirectory(path) ? joinPaths(path, 'Chart.yaml') : path),
       line: 1,
       needsRenderer: rendererAdvice(path, checkout) !== undefined,
-      content: fingerprints(filesBelow(checkout, path), checkout, workspace),
+      content: fingerprints(ownFiles, checkout, workspace),
     };
   });
 }

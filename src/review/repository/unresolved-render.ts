@@ -6,7 +6,8 @@ import { parseEmbeddedYaml } from '#source/comparable.ts';
 import { type Checkout, filesBelow } from './checkout.ts';
 import { fingerprints } from './documents.ts';
 import { isHelmFailure, type Unresolvable } from './errors.ts';
-import { idOf, type RenderedObject, type Scope } from './rendered-object.ts';
+import type { ObjectSource } from './read-rendered.ts';
+import { idOf, type RenderedObject, type Scope, type SecretInput } from './rendered-object.ts';
 import { mentionsApplication, mentionsFluxKustomization, namesIn, withoutComments } from './text-search.ts';
 
 /** A chart, build or object that could not be rendered or evaluated. */
@@ -29,6 +30,41 @@ export interface UnresolvedRender {
   readonly inputs?: readonly string[];
 }
 
+/** A release that was rendered without its secret values. */
+export interface PartialRender extends UnresolvedRender {
+  readonly omissionId: string;
+  /** The cluster that gets its objects. */
+  readonly cluster: string;
+}
+
+/** Identifies a release together with its secret inputs. */
+export function omissionIdOf(owner: RenderedObject | undefined, secrets: SecretInput): string {
+  return `${idOf(owner)} ${secrets.digest}`;
+}
+
+/** The scope has a digest of each secret file, so that the values of that file are not compared or shown. */
+function recordedInputs(files: Iterable<string>, { content, checkout, workspace }: Scope): JsonObject {
+  const plainFiles = [...files].filter((file) => !Object.hasOwn(content, file));
+  return { ...objectAt(parseEmbeddedYaml(content)), ...fingerprints(plainFiles, checkout, workspace) };
+}
+
+/** An edit may have an effect only together with a secret value, so a diff lists it even if the output is the same. */
+export function describePartialRender(
+  { output: { omitted }, parent, cluster }: ObjectSource,
+  scope: Scope,
+): PartialRender | undefined {
+  if (omitted === undefined) return undefined;
+  return {
+    id: idOf(parent),
+    reason: 'unknown-values',
+    message: `it was rendered, but its secret values were left out: ${omitted.description}`,
+    content: recordedInputs(scope.inputs, scope),
+    owner: parent,
+    omissionId: omissionIdOf(parent, omitted),
+    cluster,
+  };
+}
+
 function mentionsGitOpsObject(text: string): boolean {
   return mentionsApplication(text) || mentionsFluxKustomization(text);
 }
@@ -40,17 +76,14 @@ export function describeFailedRender(
   scope: Scope,
 ): UnresolvedRender {
   const { reason, message, chart } = error;
-  const { checkout, workspace, inputs, deployed } = scope;
+  const { checkout, inputs, deployed } = scope;
   const files = new Set([
     ...inputs,
     ...[...deployed]
       .flatMap((directory) => filesBelow(checkout, directory))
       .filter((file) => !checkout.isLink(file)),
   ]);
-  const content: JsonObject = {
-    ...objectAt(parseEmbeddedYaml(scope.content)),
-    ...fingerprints(files, checkout, workspace),
-  };
+  const content = recordedInputs(files, scope);
   // Helm may fail because a value is a placeholder for an unknown variable.
   const isUncertain = isHelmFailure(error) && JSON.stringify(scope.content).includes(PLACEHOLDER_PREFIX);
   const hidesGitOpsObjects =

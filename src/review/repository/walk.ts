@@ -8,6 +8,9 @@ import { createRenderQueue, plannerOf, type QueuedRender } from './render-queue.
 import type { FindRendered, RenderedObject, RenderStep, Scope } from './rendered-object.ts';
 import {
   describeFailedRender,
+  describePartialRender,
+  omissionIdOf,
+  type PartialRender,
   type UnresolvedRender,
   withSubstitutionConfigMaps,
 } from './unresolved-render.ts';
@@ -22,6 +25,7 @@ export interface WalkResult {
   /** The objects of all kinds. */
   readonly manifests: RenderedObject[];
   readonly unresolvedRenders: UnresolvedRender[];
+  readonly partialRenders: readonly PartialRender[];
   readonly otherRepositories: Set<string>;
   /** The files that were rendered. */
   readonly used: Set<string>;
@@ -33,6 +37,8 @@ export interface WalkContext extends Pick<Scope, 'checkout' | 'workspace' | 'ide
   readonly isExcluded: (file: string) => boolean;
   /** False for the output of a user's renderer, which has expanded Flux and Argo CD objects already. */
   readonly follows: boolean;
+  /** Whether a release may be rendered without its secret values. By default, it is unresolved. */
+  readonly allowsOmission?: ((omissionId: string) => boolean) | undefined;
 }
 
 interface Walk extends WalkContext, Pick<OutputReader, 'doubts'> {
@@ -42,6 +48,7 @@ interface Walk extends WalkContext, Pick<OutputReader, 'doubts'> {
 /** The result of one build, and the input that it has touched. */
 interface Rendering {
   readonly result: ObjectSource | UnresolvedRender;
+  readonly partial: PartialRender | undefined;
   readonly used: readonly string[];
   readonly deployed: readonly string[];
   readonly otherRepositories: readonly string[];
@@ -68,6 +75,7 @@ async function run({ render, parent }: QueuedRender, walk: Walk): Promise<Render
     deployed: new Set(),
     otherRepositories: new Set(),
     content: {},
+    mayOmit: (secrets) => walk.allowsOmission?.(omissionIdOf(parent, secrets)) === true,
     find: walk.referents.finder(cluster),
     findIn: (output) => finderIn({ output, parent, inputs, cluster }, walk),
   };
@@ -80,7 +88,8 @@ async function run({ render, parent }: QueuedRender, walk: Walk): Promise<Render
   );
   const needsPlugin = 'reason' in result && result.reason === 'plugin';
   const deployed = parent === undefined || needsPlugin ? [] : [...scope.deployed];
-  return { result, deployed, used: [...inputs], otherRepositories: [...scope.otherRepositories] };
+  const partial = 'output' in result ? describePartialRender(result, scope) : undefined;
+  return { result, partial, deployed, used: [...inputs], otherRepositories: [...scope.otherRepositories] };
 }
 
 function renderLimit({ workspace }: WalkContext): LimitFunction {
@@ -130,6 +139,7 @@ function summarize(steps: readonly Step[], { checkout, workspace, referents }: W
     collected: manifests.filter(({ document }) => shouldCollect(document.kind, document.text, workspace)),
     manifests,
     unresolvedRenders: findings.flatMap(({ unresolved = [] }) => unresolved.map(withVariables)),
+    partialRenders: steps.flatMap(({ partial }) => partial ?? []),
     otherRepositories: new Set(steps.flatMap((step) => step.otherRepositories)),
     used: new Set(steps.flatMap((step) => step.used)),
     deployed: new Set(steps.flatMap((step) => step.deployed)),

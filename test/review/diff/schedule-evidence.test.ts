@@ -60,7 +60,7 @@ it('an unrendered change lists all changed keys, but shows only timing values', 
       '{a: {token: y}, t: "cron: 0 4 * * *\\nb: c\\n"}',
     ),
   ).toMatchObject([
-    { keys: ['a.token', 't.cron'], values: [{ path: 't.cron', before: '0 3 * * *', after: '0 4 * * *' }] },
+    { keys: ['t.cron', 'a.token'], values: [{ path: 't.cron', before: '0 3 * * *', after: '0 4 * * *' }] },
   ]);
 });
 

@@ -92,6 +92,22 @@ export async function diffIn(cwd: string, ...flags: string[]) {
   return { ...document, code, stderr, found, guards: document.tripped.map(({ guard }) => guard) };
 }
 
+/** Checks a change as a pipeline does. `head` has all files, so it can also remove some. */
+export async function review(base: Files, head: Files, failOn = 'recommended') {
+  const cwd = await temporaryFolder({ ...inDirectory('old', base), ...inDirectory('new', head) });
+  const args = ['diff', '--repo', 'new', '--base', 'old', '--fail-on', failOn, ...NOW];
+  const json = await runMinutehand([...args, '-o', 'json'], { cwd });
+  const document: DiffDocument = JSON.parse(json.stdout);
+  const comment = async (): Promise<string> =>
+    (await runMinutehand([...args, '-o', 'markdown'], { cwd })).stdout;
+  return { ...document, code: json.code, guards: document.tripped.map(({ guard }) => guard).sort(), comment };
+}
+
+export function claim(name: string): string {
+  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  return manifest('v1', 'PersistentVolumeClaim', name, { spec });
+}
+
 export async function diff(base: Files, edits: Files, ...flags: string[]) {
   const cwd = await temporaryFolder({
     ...inDirectory('old', base),

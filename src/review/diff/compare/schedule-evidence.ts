@@ -21,7 +21,8 @@ const SCHEDULE_KIND = /Cron[A-Z]|Schedule|^(?:ReplicationSource|RecurringJob|Pla
 /** Words that name scheduled work in Helm values and in file names. */
 const SCHEDULE_WORD = /(?<![a-z])cron|[a-z]Cron|[sS]chedule(?![rR])|[bB]ackup|volsync|kopiur|k8up|velero/;
 /** Values that turn a block of settings on or off, or that decide which of its slots run. */
-const SWITCH = /(?:^|\.)(?:enabled?|disabled?|create|concurrencyPolicy|startingDeadlineSeconds)$/;
+const SWITCH =
+  /(?:^|\.)(?:enabled?|disabled?|create|concurrencyPolicy|startingDeadlineSeconds)(?:\]\.value)?$/;
 const INCLUDE = /(?:^|\.)(?:resources|components|bases|valueFiles|valuesFiles)\[\d+\]$/;
 /** Keys that decide which data a schedule reads, and where it stores the copy. */
 const SELECTION = /(?:in|ex)clude|selector|namespaces|claim|pvc|location|snapshotVolumes|FsBackup|^groups/i;
@@ -94,6 +95,31 @@ function isInherited(leaf: JsonLeaf, marks: readonly JsonLeaf[]): boolean {
   return isTimingLeaf(leaf) && keysInScheduleBlocks(leaf, marks).length === 0;
 }
 
+function marksIn(sides: readonly (UnresolvedInput | undefined)[]): readonly JsonLeaf[] {
+  const leaves = sides.flatMap((side) => (side === undefined ? [] : leavesOf(side.content)));
+  return leaves.flatMap(withLines).filter(marksSchedule);
+}
+
+/** Puts the edits that concern a schedule first, so that a shortened list still has them. */
+export function evidenceFirst(
+  before: UnresolvedInput,
+  after: UnresolvedInput,
+  edits: readonly LeafEdit[],
+): readonly LeafEdit[] {
+  const marks = marksIn([before, after]);
+  const { evident = [], others = [] } = Object.groupBy(edits, (edit) =>
+    edit.some((leaf) => leaf !== undefined && isEvidence(leaf, marks)) ? 'evident' : 'others',
+  );
+  return [...evident, ...others];
+}
+
+/** Whether a value such as `backup.enabled` is turned on or off. Any other value under such a key may be secret. */
+export function isSwitchEdit(edit: LeafEdit): boolean {
+  const isSwitch = ({ label, value }: JsonLeaf): boolean =>
+    SWITCH.test(label) && /^(?:true|false)$/.test(String(value)) && !label.includes('stringData');
+  return edit.every((leaf) => leaf === undefined || isSwitch(leaf));
+}
+
 /**
  * Whether an unevaluated change shows evidence of affecting a schedule.
  * @param edits the changed values, without images and compute resources
@@ -110,7 +136,7 @@ export function touchesSchedule(
   if (after === undefined && holdsSchedule && reason && isRepositoryError({ reason })) return false;
   const sides = [before, after].filter((one) => one !== undefined);
   if (sides.some((one) => one.holdsSchedule)) return true;
-  const marks = sides.flatMap(({ content }) => leavesOf(content).flatMap(withLines)).filter(marksSchedule);
+  const marks = marksIn(sides);
   // Any input of a ResourceSet can affect any part of its template, including a schedule.
   if (marks.length > 0 && sides.some((one) => one.reason === 'resource-set')) return true;
   const test = use === 'referent' ? isInherited : isEvidence;

@@ -13,7 +13,7 @@ import { compareText, keyText } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
 import { contentEdits, type LeafEdit } from './content-edits.ts';
 import { type ManifestEdit, manifestEdit } from './manifest-edit.ts';
-import { touchesSchedule } from './schedule-evidence.ts';
+import { evidenceFirst, isSwitchEdit, touchesSchedule } from './schedule-evidence.ts';
 
 export interface ValueChange {
   readonly path: string;
@@ -28,6 +28,10 @@ export interface UnresolvedChange extends Unresolved {
   readonly versionOnly: boolean;
   /** The cron expressions and related fields that differ. */
   readonly values: readonly ValueChange[];
+  /** The values such as `backup.enabled` that differ, if the entry exists on both sides. */
+  readonly switches?: readonly ValueChange[];
+  /** It is a release that was rendered and compared without its secret values. */
+  readonly isPartlyRendered?: boolean;
   /** The first keys that differ, if the entry exists on both sides. */
   readonly keys: readonly string[];
   /** There is evidence that the change touches a schedule. */
@@ -176,6 +180,7 @@ function changeOf(
   const edited = (timing[0] ?? pairs[0])?.[1];
   const entry = entryOf(input);
   const { file, line } = (before && edited && input.placeOf?.(edited.path)) ?? entry;
+  const changed = before && after ? evidenceFirst(before, after, pairs) : [];
   const oneSided = before === undefined ? 'added' : 'removed';
   return [
     {
@@ -185,7 +190,8 @@ function changeOf(
       change: before && after ? 'changed' : oneSided,
       versionOnly: isSameReason && pairs.length > 0 && pairs.every(isVersionBump),
       values: timing.map((pair) => toValueChange(pair, file)),
-      keys: before && after ? keysOf(pairs, file) : [],
+      switches: changed.filter(isSwitchEdit).map((pair) => toValueChange(pair, file)),
+      keys: keysOf(changed, file),
       touchesSchedule: touchesSchedule(before, after, pairs),
       isRenderedOnOtherSide: input.isRenderedOnOtherSide === true,
       ...editOf(before, after),

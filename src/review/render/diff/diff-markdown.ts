@@ -13,7 +13,7 @@ import {
 import { messageMarkdown } from '#render/markdown/message-markdown.ts';
 import type { ManifestEdit } from '#review/diff/compare/manifest-edit.ts';
 import type { Diff, Tripped } from '#review/diff/diff.ts';
-import { isRelevant, isRelevantInput, showsSchedule } from '#review/diff/relevance.ts';
+import { isRelevant, isRelevantInput, showsSchedule, tripsGuard } from '#review/diff/relevance.ts';
 import {
   type ChangeGroup,
   changeWord,
@@ -141,9 +141,12 @@ function headline(comparison: Diff, tripped: readonly Tripped[]): string {
   return `## ${escapeMarkdown(result.replace(/\.$/, ''))}`;
 }
 
-/** Shows values with the same edit once. Each value has the form `path: edit`. */
+/** Shows values with the same edit once, but names every switch. Each value has the form `path: edit`. */
 function valueBullets(values: readonly string[]): readonly string[] {
-  const byEdit = Map.groupBy(values, (value) => /: .* → .*/.exec(value)?.[0] ?? value);
+  const byEdit = Map.groupBy(values, (value) => {
+    const [edit = value] = /: .* → .*/.exec(value) ?? [];
+    return /\b(?:true|false)\b/.test(edit) ? value : edit;
+  });
   return [...byEdit.values()].map(
     ([first = '', ...rest]) =>
       `  - ${codeSpan(first)}${rest.length === 0 ? '' : ` and the same edit in ${plural(rest.length, 'more value')}`}`,
@@ -161,7 +164,9 @@ function problemBullets(comparison: Diff): readonly string[] {
 /** Lists the findings that have no row in the table. */
 function findingBullets(comparison: Diff, tripped: readonly Tripped[]): readonly string[] {
   const [peak] = comparison.peaks;
-  const unresolved = comparison.unresolved.filter(isRelevantInput);
+  const unresolved = comparison.unresolved.filter(
+    (one) => isRelevantInput(one) || one.isPartlyRendered || tripsGuard(one, tripped),
+  );
   const hasRisen = (peak?.after?.starts ?? 0) > Math.max(1, peak?.before?.starts ?? 0);
   return [
     ...tripped.map((one) => `- **Guard tripped**: ${guardText(one, nameOf)}`),
@@ -175,10 +180,12 @@ function findingBullets(comparison: Diff, tripped: readonly Tripped[]): readonly
     ...problemBullets(comparison),
     ...imageUpdatesText(comparison, codeSpan).map((text) => `- ${text}`),
     ...(peak !== undefined && hasRisen ? [`- ${escapeMarkdown(peakLine(peak))}`] : []),
-    ...unresolvedLines({ ...comparison, unresolved }, MAX_UNRESOLVED).flatMap(({ place, text, values }) => [
-      `- **Unresolved**${place === undefined || place.startsWith('-:') ? '' : ` (${codeSpan(place)})`}: ${escapeMarkdown(text)}`,
-      ...valueBullets(values),
-    ]),
+    ...unresolvedLines({ ...comparison, unresolved }, tripped, MAX_UNRESOLVED).flatMap(
+      ({ place, text, values }) => [
+        `- **Unresolved**${place === undefined || place.startsWith('-:') ? '' : ` (${codeSpan(place)})`}: ${escapeMarkdown(text)}`,
+        ...valueBullets(values),
+      ],
+    ),
   ];
 }
 

@@ -114,13 +114,14 @@ export function diffText(diff: Diff, tripped: readonly Tripped[], options: TextO
   ];
   const blocks = acrossTargets([...comparison.schedules, ...comparison.referents], likenessOf).map(blockOf);
   const loose = looseProblems(comparison).map((one) => looseText(one, options));
-  const unresolved = unresolvedLines(comparison, MAX_UNRESOLVED).map(({ place, text, values, edit }) =>
-    [
-      `${palette.warning('unresolved')}${place === undefined ? '' : `  ${place}`}`,
-      hanging('    ', text, options.width),
-      ...values.map((value) => `    ${value}`),
-      ...editText(edit, options),
-    ].join('\n'),
+  const unresolved = unresolvedLines(comparison, tripped, MAX_UNRESOLVED).map(
+    ({ place, text, values, edit }) =>
+      [
+        `${palette.warning('unresolved')}${place === undefined ? '' : `  ${place}`}`,
+        hanging('    ', text, options.width),
+        ...values.map((value) => `    ${value}`),
+        ...editText(edit, options),
+      ].join('\n'),
   );
   const data = coverageLines(comparison, MAX_UNRESOLVED).map(
     ({ label, isSerious, name = '', place = '', text }) => {

@@ -3,10 +3,11 @@ import { maskedText } from '#render/text/masked-text.ts';
 import {
   type UnresolvedChange,
   unresolvedSentence,
+  type ValueChange,
   valueChangeText,
 } from '#review/diff/compare/unresolved-changes.ts';
-import type { Diff } from '#review/diff/diff.ts';
-import { showsSchedule } from '#review/diff/relevance.ts';
+import type { Diff, Tripped } from '#review/diff/diff.ts';
+import { showsSchedule, tripsGuard } from '#review/diff/relevance.ts';
 
 const MAX_VALUES = 20;
 const MAX_KEYS = 5;
@@ -36,22 +37,30 @@ export function unresolvedHeadline({ unresolved }: Diff): readonly string[] {
   return [`Not evaluated: ${parts.join(', and ')}.`];
 }
 
-/** Names the changed keys if there are no lines or values of a schedule to show. */
-function detailsOf(one: UnresolvedChange): readonly string[] {
-  // The changed lines of a manifest show its values. Those of a template do not.
-  if (one.edit && one.reason === 'unsupported-kind') return [];
-  const values = showsSchedule(one) ? one.values.map(valueChangeText) : [];
-  const rest = values.splice(MAX_VALUES).length;
-  if (rest > 0) values.push(`and ${plural(rest, 'more value')}`);
-  if (one.edit || values.length > 0 || one.keys.length === 0) return values;
-  const keys = one.keys.map((key) => key.replace(/^spec\.values\./, ''));
-  return [`changed: ${listed(keys, MAX_KEYS)}`];
+function valueLines(values: readonly ValueChange[]): readonly string[] {
+  const lines = values.slice(0, MAX_VALUES).map(valueChangeText);
+  const rest = values.length - lines.length;
+  return rest > 0 ? [...lines, `and ${plural(rest, 'more value')}`] : lines;
 }
 
-function lineOf(one: UnresolvedChange): UnresolvedLine {
+/** Names the other changed keys if the input trips a guard, or if there are no lines or times of a schedule to show. */
+function detailsOf(one: UnresolvedChange, isTripped: boolean): readonly string[] {
+  // The changed lines of a manifest show its values. Those of a template do not.
+  if (one.edit && one.reason === 'unsupported-kind') return [];
+  const { switches = [] } = one;
+  const values = showsSchedule(one) ? one.values : [];
+  const lines = [...valueLines(values), ...valueLines(switches)];
+  if (!isTripped && (one.edit || values.length > 0)) return lines;
+  const shown = new Set([...values, ...switches].map(({ path }) => path));
+  const keys = one.keys.filter((key) => !shown.has(key)).map((key) => key.replace(/^spec\.values\./, ''));
+  if (keys.length === 0) return lines;
+  return [...lines, `changed: ${listed(keys, isTripped ? keys.length : MAX_KEYS)}`];
+}
+
+function lineOf(one: UnresolvedChange, tripped: readonly Tripped[]): UnresolvedLine {
   const place = maskedText(`${one.file}:${one.line}`);
   const text = maskedText(unresolvedSentence(one));
-  return { place, text, values: detailsOf(one).map(maskedText), edit: one.edit };
+  return { place, text, values: detailsOf(one, tripsGuard(one, tripped)).map(maskedText), edit: one.edit };
 }
 
 /** Whether the report already lists the entry as an error or a warning. */
@@ -60,9 +69,13 @@ function isListedAsProblem({ message, values }: UnresolvedChange, { broken }: Di
 }
 
 /** One line per entry, up to a limit. */
-export function unresolvedLines(diff: Diff, limit: number): readonly UnresolvedLine[] {
+export function unresolvedLines(
+  diff: Diff,
+  tripped: readonly Tripped[],
+  limit: number,
+): readonly UnresolvedLine[] {
   const unresolved = diff.unresolved.filter((one) => !isListedAsProblem(one, diff));
-  const lines = unresolved.slice(0, limit).map(lineOf);
+  const lines = unresolved.slice(0, limit).map((one) => lineOf(one, tripped));
   const rest = unresolved.length - limit;
   return rest > 0 ? [...lines, { text: `${rest} more; -o json lists all`, values: [] }] : lines;
 }

@@ -16,6 +16,7 @@ import {
 } from '#review/repository/builders/kustomization-file.ts';
 import { kustomize } from '#review/repository/builders/kustomize.ts';
 import { withOwnChart } from '#review/repository/builders/own-chart.ts';
+import { renderWithoutSecrets } from '#review/repository/builders/secret-values.ts';
 import { ancestors, filesBelow, joinPaths } from '#review/repository/checkout.ts';
 import { deepMerge, pick } from '#review/repository/copies.ts';
 import { parseAs } from '#review/repository/declare.ts';
@@ -30,8 +31,15 @@ import {
 import { Unresolvable } from '#review/repository/errors.ts';
 import { dropExternalFilePaths, gitSource } from '#review/repository/git-source.ts';
 import { isRemote } from '#review/repository/remote.ts';
-import type { RenderedObject, RenderOutput, RenderPlan, Scope } from '#review/repository/rendered-object.ts';
+import type {
+  RenderedObject,
+  RenderOutput,
+  RenderPlan,
+  Scope,
+  SecretInput,
+} from '#review/repository/rendered-object.ts';
 import { destinationName } from './destination.ts';
+import { isHelmSecret, readHelmSecret, SECRET_PLACEHOLDER } from './helm-secrets.ts';
 import { Application, ApplicationSource } from './objects.ts';
 
 const SKIP_FILE = '+argocd:skip-file-rendering';
@@ -86,7 +94,7 @@ async function renderHelm(
   { helm, path }: ApplicationSource,
   app: App,
   scope: Scope,
-): Promise<RenderResult> {
+): Promise<RenderOutput> {
   const { namespace } = app.destination;
   const environment: JsonObject = { APP_NAME: app.name, APP_NAMESPACE: namespace, APP_SOURCE_PATH: path };
   const expand = (text: string): string =>
@@ -95,18 +103,28 @@ async function renderHelm(
       (_, name: string) => scalarTextAt(environment, name) || `${PLACEHOLDER_PREFIX}build-environment`,
     );
   const values: string[] = [];
-  for (const file of helm.valueFiles.filter((one) => typeof chart === 'string' || one !== 'values.yaml'))
-    values.push(
-      ...(await readValues(expand(file), chart, helm.ignoreMissingValueFiles === true, app, scope)),
-    );
+  const secrets: SecretInput[] = [];
+  const valueFiles = helm.valueFiles.filter((one) => typeof chart === 'string' || one !== 'values.yaml');
+  for (const file of valueFiles.map(expand)) {
+    if (isHelmSecret(file)) {
+      const secret = readHelmSecret(file, chart, scope);
+      secrets.push(secret);
+      values.push(secret.values);
+    } else values.push(...(await readValues(file, chart, helm.ignoreMissingValueFiles === true, app, scope)));
+  }
   values.push(helm.valuesObject === undefined ? helm.values : JSON.stringify(helm.valuesObject));
   const flags = helm.parameters.map(({ name, value: given, forceString }) => {
     const value = expand(given);
     const escaped = /^\{.*\}$/.test(value) ? value : value.replace(/(?<!\\),/g, '\\,');
     return `--set${forceString ? '-string' : ''}=${name}=${escaped}`;
   });
-  for (const one of helm.fileParameters)
-    flags.push(`--set-literal=${one.name}=${await readValues(expand(one.path), chart, false, app, scope)}`);
+  for (const parameter of helm.fileParameters) {
+    const file = expand(parameter.path);
+    const isSecret = isHelmSecret(file);
+    if (isSecret) secrets.push(readHelmSecret(file, chart, scope));
+    const value = isSecret ? SECRET_PLACEHOLDER : await readValues(file, chart, false, app, scope);
+    flags.push(`--set-literal=${parameter.name}=${value}`);
+  }
   const release = {
     chart,
     name: helm.releaseName || app.name,
@@ -114,7 +132,7 @@ async function renderHelm(
     values,
     flags: [...flags, ...capabilityFlags(helm), ...(helm.skipCrds ? [] : ['--include-crds'])],
   };
-  return renderChart(release, scope);
+  return renderWithoutSecrets(secrets, scope, () => renderChart(release, scope));
 }
 
 function matchingFiles(pattern: string, files: readonly string[]): readonly string[] {
@@ -191,7 +209,7 @@ function renderDirectory(directory: string, source: JsonObject, scope: Scope): R
   return { ...readPlainFiles(readable, scope), gaps: [...gaps, ...malformed] };
 }
 
-function renderPath(given: JsonObject, app: App, scope: Scope): RenderResult | Promise<RenderResult> {
+function renderPath(given: JsonObject, app: App, scope: Scope): RenderOutput | Promise<RenderOutput> {
   const { checkout, workspace } = scope;
   const path = joinPaths('.', parseAs(ApplicationSource, given).path);
   // A missing path is not a build error: Argo CD leaves the application unchanged, and retired environments often have

@@ -13,19 +13,27 @@ import {
 import { applyKustomizationEdits } from '#review/repository/builders/kustomization-file.ts';
 import { kustomize } from '#review/repository/builders/kustomize.ts';
 import { isOwnChart, withOwnChart } from '#review/repository/builders/own-chart.ts';
+import { renderWithoutSecrets } from '#review/repository/builders/secret-values.ts';
 import { joinPaths } from '#review/repository/checkout.ts';
 import { pick } from '#review/repository/copies.ts';
 import { parseAs } from '#review/repository/declare.ts';
 import { parseMap, type RenderResult } from '#review/repository/documents.ts';
 import { Unresolvable } from '#review/repository/errors.ts';
 import { dropExternalFilePaths } from '#review/repository/git-source.ts';
-import type { RenderedObject, RenderOutput, RenderPlan, Scope } from '#review/repository/rendered-object.ts';
+import type {
+  RenderedObject,
+  RenderOutput,
+  RenderPlan,
+  Scope,
+  SecretInput,
+} from '#review/repository/rendered-object.ts';
 import { digest } from '#review/repository/workspace.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { HelmChart, HelmRelease, type Reference, Source } from './objects.ts';
 import {
   countMissing,
   lookUp,
+  providersOf,
   referenceText,
   remoteClusterName,
   sourcePath,
@@ -120,23 +128,28 @@ function setFlag(path: string, value: string, isLiteral: boolean): string {
     : `--set=${path}=${value}`;
 }
 
+/** Labels and the recipients of SOPS do not count, because they change no value. */
+function digestOfValues(reference: Reference, key: string, { find }: Scope): string {
+  const contents = providersOf(reference, find).map(({ value }) => pick(value, 'data', 'stringData', 'spec'));
+  return digest(referenceText(reference), key, JSON.stringify(contents));
+}
+
 function valuesFrom(
   spec: HelmRelease,
   object: RenderedObject,
   scope: Scope,
-): { values: string[]; flags: string[]; doubts: string[] } {
-  const result: ReturnType<typeof valuesFrom> = { values: [], flags: [], doubts: [] };
+): { values: string[]; flags: string[]; secrets: SecretInput[] } {
+  const result: ReturnType<typeof valuesFrom> = { values: [], flags: [], secrets: [] };
   scope.content['valuesFrom'] = spec.valuesFrom.map((entry): Json => {
     const reference = withDefaultNamespace(entry, object);
     const { targetPath, literal = false } = entry;
     const key = entry.valuesKey || 'values.yaml';
     const { value, doubt } = variablesFromConfigMapOrSecret(reference, scope.find, new Set())(key);
+    const hidden = (): string => digestOfValues(reference, key, scope);
     if (targetPath !== '' && (value ?? doubt) !== undefined)
       result.flags.push(setFlag(targetPath, value ?? `${PLACEHOLDER_PREFIX}values-from`, literal));
-    else if (doubt !== undefined) result.doubts.push(`${key} ${doubt}`);
+    else if (doubt !== undefined) result.secrets.push({ description: `${key} ${doubt}`, digest: hidden() });
     else result.values.push(value ?? '');
-    const hidden = (): string =>
-      digest(referenceText(reference), lookUp(reference, scope.find)?.document.text ?? '');
     const required = reference.kind === 'Secret' && !entry.optional && { secret: reference.name };
     return { targetPath, ...required, data: value === undefined ? hidden() : parseIfYaml(value) };
   });
@@ -180,15 +193,13 @@ async function render(
     'targetNamespace',
     'chartRef',
   );
-  const { values, flags, doubts } = valuesFrom(spec, object, home);
+  const { values, flags, secrets } = valuesFrom(spec, object, home);
   const { scope, followsVersion, ...source }: ChartSource = copy
     ? { chart: '.', values: [], scope: copy }
     : await chartOf(spec, object, home);
   const local = typeof source.chart === 'string' ? source.chart : undefined;
-  if (doubts.length > 0) {
-    if (local !== undefined) scope.deployed.add(local);
-    throw new Unresolvable('unknown-values', doubts.join('; '));
-  }
+  // If the release stays unresolved, a diff compares the files of its chart.
+  if (secrets.length > 0 && local !== undefined) scope.deployed.add(local);
   const namespace = spec.targetNamespace || object.key.namespace;
   const release = {
     ...source,
@@ -197,9 +208,9 @@ async function render(
     values: [...source.values, ...values, JSON.stringify(spec.values)],
     flags,
   };
-  const rendering = await (spec.postRenderers.length === 0
-    ? renderChart(release, scope)
-    : postRender(release, spec, scope));
+  const rendering = await renderWithoutSecrets(secrets, scope, () =>
+    spec.postRenderers.length === 0 ? renderChart(release, scope) : postRender(release, spec, scope),
+  );
   // A second run of Helm is too slow for every chart.
   const installsOwnCrds =
     isOwnChart(home.content) && scalarTextAt(object.value, 'spec', 'install', 'crds') !== 'Skip';

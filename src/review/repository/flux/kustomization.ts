@@ -120,11 +120,22 @@ export function buildDirectory(
   return kustomize(directory, applyKustomizationEdits({ resources }, edits), scope);
 }
 
+/**
+ * The variables that name a claim and have a default, as in `${VOLSYNC_CLAIM:-${APP}}`. A Secret with unknown keys is
+ * assumed not to set them. Otherwise, a claim that adopts such a name would count as deleted.
+ */
+function optionalClaimNames({ documents }: RenderOutput): readonly string[] {
+  return documents
+    .filter(({ kind }) => kind === 'PersistentVolumeClaim')
+    .flatMap(({ text }) => /^ {2}name: .*?\$\{(\w+)(?::-|:?=)/m.exec(text)?.[1] ?? []);
+}
+
 function variablesOf(
   { postBuild }: Kustomization,
   object: RenderedObject,
   find: FindRendered,
   inputs: Set<string>,
+  claimNames: readonly string[],
 ): VariableLookup | undefined {
   const inline = postBuild.substitute;
   const sources = postBuild.substituteFrom.map((one) =>
@@ -145,6 +156,7 @@ function variablesOf(
     let result: Variable = {};
     for (const source of sources) {
       const found = source(name);
+      if (found.mayBeUnset && claimNames.includes(name)) continue;
       result =
         found.value === undefined ? { ...result, ...found } : { value: found.value.replaceAll('\n', '') };
     }
@@ -183,7 +195,7 @@ async function render(spec: Kustomization, object: RenderedObject, home: Scope):
   const find: FindRendered = (...reference) => [...scope.find(...reference), ...own(...reference)];
   return {
     ...output,
-    variables: variablesOf(spec, object, find, home.inputs),
+    variables: variablesOf(spec, object, find, home.inputs, optionalClaimNames(output)),
     metadata: spec.commonMetadata,
     cluster: remoteClusterName(spec),
   };

@@ -134,6 +134,20 @@ export async function sourcePath(
   return [scope.checkout.resolve('.', path), scope];
 }
 
+function externalSecretsFor({ namespace, name }: Reference, find: FindRendered): readonly RenderedObject[] {
+  return find('ExternalSecret', namespace).filter(
+    ({ key, value }) => (scalarTextAt(value, 'spec', 'target', 'name') || key.name) === name,
+  );
+}
+
+/** The manifest of a ConfigMap or Secret, and the objects that generate it. */
+export function providersOf(reference: Reference, find: FindRendered): readonly RenderedObject[] {
+  const { kind, namespace, name } = reference;
+  const declared = find(kind, namespace, name);
+  if (kind !== 'Secret') return declared;
+  return [...declared, ...find('SealedSecret', namespace, name), ...externalSecretsFor(reference, find)];
+}
+
 /** The keys of a ConfigMap or Secret, if its manifest or the object that generates it lists them all. */
 export function keysOf(
   { kind, namespace, name }: Reference,
@@ -145,9 +159,8 @@ export function keysOf(
     const { data: secret } = ConfigMapOrSecret.safeParse(manifest.value);
     return secret && Object.keys({ ...secret.data, ...secret.stringData, ...secret.spec.encryptedData });
   }
-  const external = find('ExternalSecret', namespace)
-    .map(({ key, value }) => ({ key, spec: ExternalSecret.safeParse(value['spec']).data }))
-    .find(({ key, spec }) => (spec?.target.name || key.name) === name)?.spec;
+  const [generator] = externalSecretsFor({ kind, namespace, name }, find);
+  const external = generator && ExternalSecret.safeParse(generator.value['spec']).data;
   if (external === undefined || external.target.template.templateFrom.length > 0) return undefined;
   const { data, mergePolicy } = external.target.template;
   const templated = Object.keys(data);
@@ -164,7 +177,10 @@ export function variablesFromConfigMapOrSecret(
   inputs: Set<string>,
 ): VariableLookup {
   const label = referenceText(reference);
-  const absent: Variable = { doubt: `may come from ${label}, which is not in the repository` };
+  const absent: Variable = {
+    doubt: `may come from ${label}, which is not in the repository`,
+    mayBeUnset: true,
+  };
   if (reference.kind === 'Secret') {
     const keys = keysOf(reference, find);
     if (keys === undefined) return () => absent;

@@ -7,6 +7,8 @@ export interface Variable {
   readonly value?: string;
   /** Why the value in the cluster may be a different one. */
   readonly doubt?: string;
+  /** The keys of the source are unknown, so it may not have the variable at all. */
+  readonly mayBeUnset?: boolean;
 }
 
 export type VariableLookup = (name: string) => Variable;

@@ -2,6 +2,7 @@
 
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type JsonLeaf, leavesOf } from '#core/model/unresolved.ts';
+import type { Json } from '#core/object/object.ts';
 import { fieldAt, objectAt } from '#core/object/value-at.ts';
 import { looksLikeCron } from '#core/text/cron-pattern.ts';
 import {
@@ -11,6 +12,7 @@ import {
 } from '#review/repository/charts/chart-templates.ts';
 import { ownerOfValues, templatesOf } from '#review/repository/charts/values-files.ts';
 import { joinPaths } from '#review/repository/checkout.ts';
+import { formerPath } from '#review/repository/moved-files.ts';
 import { createSourceLocator } from '#review/repository/source-locator.ts';
 import { actionsIn, namesIn, topLevelKeys, withoutComments } from '#review/repository/text-search.ts';
 import { parseIfYaml } from '#source/comparable.ts';
@@ -23,6 +25,10 @@ export interface ChangedValues {
   readonly leaves: readonly JsonLeaf[];
 }
 
+function formerValues(file: string, { context }: Versions[0]): Json {
+  return parseIfYaml(context.checkout.text(formerPath(file, context.workspace)));
+}
+
 /** Undefined unless the file holds values of a chart in the repository. */
 export function changedValuesIn(file: string, [base, head]: Versions): ChangedValues | undefined {
   const { checkout } = head.context;
@@ -31,7 +37,7 @@ export function changedValuesIn(file: string, [base, head]: Versions): ChangedVa
   const isDefaults = around !== undefined && file === joinPaths(around, 'values.yaml');
   const chart = isDefaults ? around : ownerOfValues(file, head.context);
   if (chart === undefined) return undefined;
-  const old = parseIfYaml(base.context.checkout.text(file));
+  const old = formerValues(file, base);
   const leaves = leavesOf(objectAt(parseIfYaml(checkout.text(file)))).filter(
     ({ path, value }) => (fieldAt(old, ...path) ?? null) !== value,
   );
@@ -49,7 +55,7 @@ export function findUnusedValues(
   // Outside the chart, the file may be meant for another one. An anchor can pass a value on to another key.
   if (crons.length === 0 || innermostChart(file, checkout) !== chart || /\s&\w/.test(withoutComments(text)))
     return [];
-  const old = parseIfYaml(base.context.checkout.text(file));
+  const old = formerValues(file, base);
   const mayRead = valueReader(chart, `${checkout.text(joinPaths(chart, 'values.yaml'))}\n${text}`, checkout);
   const locator = createSourceLocator(checkout);
   return crons
@@ -84,7 +90,7 @@ export function findNestedTooDeep(
   const { checkout } = head.context;
   const crons = leaves.filter(({ path, value }) => path.length > 3 && looksLikeCron(value));
   if (crons.length === 0 || /\s&\w/.test(withoutComments(checkout.text(file)))) return [];
-  const old = parseIfYaml(base.context.checkout.text(file));
+  const old = formerValues(file, base);
   const code = actionsIn(templatesOf(chart, checkout)).map((action) => action.code);
   const keys = new Set(namesIn(code.join(' ')).flatMap((word) => word.split('.')));
   return crons.flatMap(({ path, label }): Diagnostic | [] => {

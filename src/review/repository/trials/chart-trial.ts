@@ -1,14 +1,16 @@
 /** Renders one template of a chart with the switches that guard it turned on. */
+
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { objectAt } from '#core/object/value-at.ts';
 import { guessedEntry } from '#review/repository/charts/chart-entries.ts';
-import type { ScheduleTemplate } from '#review/repository/charts/chart-templates.ts';
+import { innermostChart, type ScheduleTemplate } from '#review/repository/charts/chart-templates.ts';
 import { findSwitches } from '#review/repository/charts/switches.ts';
 import { environmentsOf } from '#review/repository/charts/values-files.ts';
 import { joinPaths } from '#review/repository/checkout.ts';
 import { deepMerge } from '#review/repository/copies.ts';
 import { isFileChanged } from '#review/repository/documents.ts';
+import { formerPath } from '#review/repository/moved-files.ts';
 import type { RenderedVersion } from '#review/repository/targets.ts';
 import { schedulePositions } from '#review/repository/text-search.ts';
 import { parseIfYaml } from '#source/comparable.ts';
@@ -48,6 +50,18 @@ async function attemptWith(
   return { ...(await attempt(render, version)), values, set };
 }
 
+/** The template, its chart or its values may have moved. */
+function attemptInBase(
+  template: ScheduleTemplate,
+  files: readonly string[],
+  base: RenderedVersion,
+): Promise<ChartAttempt> {
+  const inBase = (file: string): string => formerPath(file, base.context.workspace);
+  const file = inBase(template.file);
+  const chart = innermostChart(file, base.context.checkout) ?? template.chart;
+  return attemptWith({ ...template, chart, file }, files.map(inBase), base);
+}
+
 /**
  * A changed environment comes first. Next is an edited values file without the files above it, because those can
  * depend on values from outside the repository. The defaults follow.
@@ -79,7 +93,7 @@ async function failedTrial(
     return notChecked(template.file, 'the values here render no schedule of a known kind', versions);
   const trial = notChecked(template.file, failure.message, versions);
   if (failure.reason !== 'build-failed' || !MALFORMED.test(failure.message)) return trial;
-  const old = await attemptWith(template, values, versions[0]);
+  const old = await attemptInBase(template, values, versions[0]);
   if (old.failure !== undefined) return trial;
   const inputs = [...values, ...set];
   const what = inputs.length > 0 ? `with ${inputs.join(', ')}, ${failure.message}` : failure.message;
@@ -103,7 +117,7 @@ export async function tryTemplate(
     attempts.push(fresh);
     const after = toSourced(fresh, file, head);
     if (after.length === 0) continue;
-    const old = await attemptWith(template, files, base);
+    const old = await attemptInBase(template, files, base);
     const inputs = [...fresh.values, ...fresh.set].join(', ') || 'its default values';
     return {
       path: file,

@@ -1,6 +1,8 @@
 /** Helm and Argo CD let the last of two equal keys win. Flux rejects a chart's output that has them. */
+
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyText } from '#core/object/key.ts';
+import { formerPath } from '#review/repository/moved-files.ts';
 import type { RenderedObject } from '#review/repository/rendered-object.ts';
 import { createSourceLocator } from '#review/repository/source-locator.ts';
 import type { RenderedVersion } from '#review/repository/targets.ts';
@@ -31,9 +33,8 @@ export function findDuplicateKeys(
       .flatMap((object) => {
         const keys = duplicatesIn(object);
         if (keys.length === 0) return [];
-        const known = before
-          .filter(({ document }) => document.file === object.document.file)
-          .flatMap(duplicatesIn);
+        const former = formerPath(object.document.file ?? '', context.workspace);
+        const known = before.filter(({ document }) => document.file === former).flatMap(duplicatesIn);
         const place = locator.ofField(object, []);
         const isRejected = object.parent?.key.kind === 'HelmRelease';
         const effect = isRejected ? 'Flux rejects the release' : 'only the last value is used';

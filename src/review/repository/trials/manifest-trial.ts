@@ -1,4 +1,5 @@
 /** Renders a manifest or a kustomization that no build read. */
+
 import { posix } from 'node:path';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import {
@@ -9,6 +10,8 @@ import { ancestors } from '#review/repository/checkout.ts';
 import { findSyntaxError } from '#review/repository/documents.ts';
 import { filesEntry, findOverlays, manifestFiles, overlayEntry } from '#review/repository/entry-points.ts';
 import { RepositoryError } from '#review/repository/errors.ts';
+import { formerPath } from '#review/repository/moved-files.ts';
+import type { RenderedVersion } from '#review/repository/targets.ts';
 import { withoutComments } from '#review/repository/text-search.ts';
 import { resourcesOf } from '#review/repository/unlisted.ts';
 import { NOT_FOR_DEPLOYMENT } from '#review/repository/unused-declarations.ts';
@@ -23,8 +26,9 @@ import {
 } from './trial.ts';
 
 /** The outermost kustomization that includes the file, because only that completes a base or a patch. */
-async function overlayOf(file: string, [, { context }]: Versions): Promise<string | undefined> {
-  const overlays = await context.workspace.once('overlays of the head', () =>
+async function overlayOf(file: string, { context }: RenderedVersion): Promise<string | undefined> {
+  const side = context.workspace.sides.indexOf(context.checkout);
+  const overlays = await context.workspace.once(`overlays of side ${side}`, () =>
     findOverlays(manifestFiles(context), context),
   );
   return overlays.topLevel.includes(file) ? file : overlays.including(file)?.[0];
@@ -45,10 +49,11 @@ function isResource(file: string, [, { context }]: Versions): boolean {
 
 /** A new syntax error is a problem, unless the file is a template for another tool. */
 function unrendered(file: string, versions: Versions): Trial {
-  const [old, fresh] = versions.map(({ context }) =>
-    findSyntaxError(file, context.checkout, context.workspace),
-  );
-  const isTemplate = /\{[{%]|<%|^\s*\$[{(]/m.test(withoutComments(versions[1].context.checkout.text(file)));
+  const [base, head] = versions;
+  const { checkout, workspace } = head.context;
+  const old = findSyntaxError(formerPath(file, workspace), base.context.checkout, workspace);
+  const fresh = findSyntaxError(file, checkout, workspace);
+  const isTemplate = /\{[{%]|<%|^\s*\$[{(]/m.test(withoutComments(checkout.text(file)));
   if (fresh === undefined || isTemplate || !/\.ya?ml$/.test(file))
     return notChecked(file, 'it does not render by itself', versions);
   const trial = notChecked(file, 'it is not valid YAML', versions);
@@ -58,20 +63,42 @@ function unrendered(file: string, versions: Versions): Trial {
   return { ...trial, problems: [problem] };
 }
 
-/** Undefined if that renders no schedule. Without an overlay, the file is rendered alone. */
+/** Without an overlay, the file is rendered alone. */
+async function attemptWith(
+  overlay: string | undefined,
+  file: string,
+  version: RenderedVersion,
+): Promise<Attempt> {
+  if (!version.context.checkout.has(overlay ?? file)) return NO_ATTEMPT;
+  const { render } =
+    overlay === undefined ? filesEntry(file, [file], '.') : overlayEntry(overlay, version.context);
+  return attempt(render, version).catch(withoutProgram);
+}
+
+/** A moved file is rendered at its old path, with the overlay that it had there. */
+async function attemptInBase(
+  overlay: string | undefined,
+  file: string,
+  base: RenderedVersion,
+): Promise<Attempt> {
+  const { workspace } = base.context;
+  const former = formerPath(file, workspace);
+  if (former === file) return attemptWith(overlay && formerPath(overlay, workspace), file, base);
+  const built = await attemptWith(await overlayOf(former, base), former, base);
+  return built.schedules.length > 0 ? built : attemptWith(undefined, former, base);
+}
+
+/** Undefined if that renders no schedule. */
 async function renderWith(
   overlay: string | undefined,
   file: string,
   versions: Versions,
 ): Promise<Trial | undefined> {
   const [base, head] = versions;
-  const { render } =
-    overlay === undefined ? filesEntry(file, [file], '.') : overlayEntry(overlay, head.context);
-  const fresh = await attempt(render, head).catch(withoutProgram);
+  const fresh = await attemptWith(overlay, file, head);
   const after = toSourced(fresh, file, head);
   if (after.length === 0) return undefined;
-  const isOld = base.context.checkout.has(overlay ?? file);
-  const old = isOld ? await attempt(render, base) : NO_ATTEMPT;
+  const old = await attemptInBase(overlay, file, base);
   const how = overlay === undefined || isKustomizationFile(file) ? 'by itself' : `with ${overlay}`;
   return {
     path: file,
@@ -86,7 +113,7 @@ async function renderWith(
 
 /** Undefined for a kustomization that has no schedule, or does not build by itself. */
 export async function tryManifest(file: string, versions: Versions): Promise<Trial | undefined> {
-  const overlay = await overlayOf(file, versions);
+  const overlay = await overlayOf(file, versions[1]);
   const isKustomization = isKustomizationFile(file);
   if (overlay === undefined && isKustomization) return undefined;
   const name = posix.basename(file);

@@ -1,0 +1,128 @@
+import { expect, it } from 'vitest';
+import { cronJob } from '#test/support/repository-files.ts';
+import { argo, CHART, claim, type Files, flux, manifest, next, release, review, SOURCE } from './support.ts';
+
+const SHOP: Files = {
+  ...CHART,
+  'chart/values.yaml': 'backup: {enabled: true, schedule: "0 1 * * *"}\n',
+  'chart/templates/job.yaml': `{{ if .Values.backup.enabled }}
+${cronJob('dump', '{{ .Values.backup.schedule }}')}${claim('uploads')}{{ end }}\n`,
+  'chart/templates/account.yaml': manifest('v1', 'ServiceAccount', 'shop', {}),
+};
+const REQUIRES_PASSWORD = { 'chart/templates/check.yaml': '# {{ required "set it" .Values.password }}\n' };
+const OFF = { backup: { enabled: false } };
+const FROM_SECRET = { kind: 'Secret', name: 'values' };
+const BOTH_GUARDS = ['deletes-data', 'stops'];
+
+function encrypted(data: string, type = 'str'): string {
+  return `ENC[AES256_GCM,data:${data},iv:AAAA,tag:AAAA,type:${type}]`;
+}
+
+function sopsSecret(data: string, recipient = 'first'): string {
+  return manifest('v1', 'Secret', 'values', {
+    stringData: { 'values.yaml': encrypted(data) },
+    sops: { age: [{ recipient }] },
+  });
+}
+
+function sealedSecret(data: string): string {
+  return manifest('bitnami.com/v1alpha1', 'SealedSecret', 'values', {
+    spec: { encryptedData: { 'values.yaml': data } },
+  });
+}
+
+function withFlux(values: object, secret = '', valuesFrom: readonly object[] = [FROM_SECRET]): Files {
+  const chart = { spec: { chart: './chart', sourceRef: SOURCE, reconcileStrategy: 'Revision' } };
+  return {
+    ...SHOP,
+    'cluster/all.yaml': flux('app', { decryption: { provider: 'sops' } }),
+    'app/other.yaml': manifest('v1', 'ConfigMap', 'other', {}) + secret,
+    'app/shop.yaml': release('shop', { chart, values, valuesFrom }),
+  };
+}
+
+function withArgo(
+  values: object,
+  secrets: object = { password: encrypted('AAAA') },
+  scheme = 'secrets://',
+): Files {
+  const helm = { valueFiles: ['values-prod.yaml', `${scheme}secrets.yaml`] };
+  return {
+    ...SHOP,
+    'argo/shop.yaml': argo('shop', { path: 'chart', helm }, { syncPolicy: { automated: { prune: true } } }),
+    'chart/values-prod.yaml': JSON.stringify(values),
+    'chart/secrets.yaml': JSON.stringify(secrets),
+  };
+}
+
+const OPTIONAL = [{ ...FROM_SECRET, optional: true }];
+const WITH_KEY = 'secrets+age-import:///keys/key.txt?';
+const { 'app/shop.yaml': _, ...WITHOUT_RELEASE } = withFlux({});
+
+it.each<[string, Files, Files]>([
+  ['the Secret is not in Git', withFlux({}), withFlux(OFF)],
+  ['the Secret is optional', withFlux({}, '', OPTIONAL), withFlux(OFF, '', OPTIONAL)],
+  [
+    'the Secret only gets a new recipient',
+    withFlux({}, sopsSecret('AAAA')),
+    withFlux(OFF, sopsSecret('AAAA', 'second')),
+  ],
+  ['the release is removed', withFlux({}), WITHOUT_RELEASE],
+  ['helm-secrets imports a key', withArgo({}, undefined, WITH_KEY), withArgo(OFF, undefined, WITH_KEY)],
+  [
+    'the chart requires a string of helm-secrets',
+    { ...withArgo({}), ...REQUIRES_PASSWORD },
+    { ...withArgo(OFF), ...REQUIRES_PASSWORD },
+  ],
+])(
+  'a removed job and claim fail the check, with a note about the secret values, when %s',
+  async (_, base, head) => {
+    const { guards, comment } = await review(base, head);
+    expect(guards).toEqual(BOTH_GUARDS);
+    expect(await comment()).toContain('its secret values were left out');
+  },
+);
+
+it.each<[string, Files, Files]>([
+  ['an edit does not change the output', withFlux({}), withFlux({ replicas: 2 })],
+  ['the Secret is encrypted again', withFlux({}, sopsSecret('AAAA')), withFlux(OFF, sopsSecret('BBBB'))],
+  ['only a SealedSecret changes', withFlux({}, sealedSecret('AAAA')), withFlux({}, sealedSecret('BBBB'))],
+  ['another key is read', withFlux({}), withFlux(OFF, '', [{ ...FROM_SECRET, valuesKey: 'new.yaml' }])],
+  ['the reference is new', withFlux({}, '', []), withFlux(OFF)],
+  ['the reference is removed', withFlux({}), withFlux(OFF, '', [])],
+  [
+    'a new release may get its schedule from the Secret',
+    WITHOUT_RELEASE,
+    withFlux({ backup: { schedule: '' } }),
+  ],
+  ['Helm fails on the head', withFlux({}), { ...withFlux(OFF), ...REQUIRES_PASSWORD }],
+  [
+    'a switch moves into helm-secrets',
+    withArgo({}),
+    withArgo(OFF, { backup: { enabled: encrypted('AAAA', 'bool') } }),
+  ],
+])('a release is unresolved, and the check passes, when %s', async (_, base, head) => {
+  const { code, schedules, unresolved } = await review(base, head);
+  expect([code, schedules]).toEqual([0, []]);
+  expect(unresolved).toContainEqual(expect.objectContaining({ reason: 'unknown-values' }));
+});
+
+it('an unchanged release with secret values is not listed', async () => {
+  expect(await review(withFlux({}), withFlux({}), 'unresolved')).toMatchObject({ code: 0, unresolved: [] });
+});
+
+it.each([
+  ['stays', '17 4 * * *'],
+  ['changes', '17 5 * * *'],
+])('an unencrypted value of helm-secrets is not printed when it %s', async (_, schedule) => {
+  const result = await review(
+    withArgo(OFF, { backup: { schedule: '17 4 * * *' } }),
+    withArgo({}, { backup: { schedule } }),
+  );
+  expect(result.unresolved).not.toEqual([]);
+  expect(JSON.stringify(result) + (await result.comment())).not.toMatch(/17 [45] /);
+});
+
+it('next does not forecast a release that has values in helm-secrets', async () => {
+  expect((await next(withArgo({}))).found).toEqual(['unknown-values']);
+});
