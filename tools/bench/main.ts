@@ -27,11 +27,12 @@ import { slotSection } from './slot.section.ts';
 import { snapshotsSection } from './snapshots.section.ts';
 import { startUpSection } from './start-up.section.ts';
 import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
+import { validateSection } from './validate.section.ts';
 
 /*
  * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [--rows A,B] [--baseline BUNDLE] [SECTION...]
  * One table of medians; without names every section runs.
- * --size scales cron-jobs, one-namespace, the sections of databases, health and the history sections. --rounds applies to action, calendars and the last four, and --namespaces
+ * --size scales cron-jobs, one-namespace, the sections of databases, health and the history sections. --rounds applies to action, calendars, validate and the last four, and --namespaces
  * to the history sections. All three apply to backups, --rounds to the repository sections, and --size to repository-helm.
  * --rows selects rows of network, and --rounds is the number of its idle ticks and status runs.
  * --baseline also measures another build. docs/development/benchmarks.md says in which sections.
@@ -76,6 +77,7 @@ const SECTIONS: readonly Section[] = [
   inClusterSection(baseline),
   networkSection({ rows: networkRows, rounds, baseline }),
   diffSection(baseline),
+  validateSection(rounds, baseline),
   actionSection(rounds),
   repositorySection('repository', KUSTOMIZE_APPS, 200, rounds, baseline),
   repositorySection('repository-large', KUSTOMIZE_APPS, 2000, rounds, baseline),

@@ -6,7 +6,7 @@ import { typeForLookup } from '#core/checks/absent-referent.ts';
 import { isChart } from '#core/kind/backup-rules.ts';
 import type { Live } from '#core/kind/driver.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { objectsOf, typeId } from '#core/model/observed.ts';
+import { objectsOf } from '#core/model/observed.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
@@ -37,12 +37,11 @@ export function indexDeclared(sources: readonly SourcedObject[]): Declared {
     ...sources.map(({ object }) => ({ source: object, key: keyOf(object) })),
     ...(secretProviders({ declared }) ?? []),
   ];
-  const groups = Map.groupBy(all, ({ key }) => `${typeId(key)} ${key.namespace}`);
-  const siblings = (key: ObjectKey) =>
-    [key.namespace, ''].flatMap((one) => groups.get(`${typeId(key)} ${one}`) ?? []);
+  const byId = Map.groupBy(all, ({ key }) => keyId(key));
   return {
     find: (key) => {
-      const source = siblings(key).find((one) => one.key.name === key.name)?.source;
+      const found = byId.get(keyId(key)) ?? byId.get(keyId({ ...key, namespace: '' }));
+      const source = found?.[0]?.source;
       return source && !isChart(source) ? { state: 'found', object: source } : { state: 'missing' };
     },
     labelled: ({ type, namespace }) => ({

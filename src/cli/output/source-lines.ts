@@ -1,6 +1,7 @@
 import type { Io } from '#cli/io.ts';
 import { maskText, newMask } from '#core/mask/mask.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { Place } from '#core/object/object.ts';
 
 /** Limits how many files are reread for code frames. */
@@ -56,8 +57,11 @@ export async function sourceLines(
     await Promise.all(files.map(async (file) => [file, await linesOf(file, io)] as const)),
   );
   const allowed = new Set(shown.map(({ file, line, column }) => `${line}:${column}:${file}`));
+  // A JSON file can have all of its findings on one long line.
+  const harmless = new Map<string, boolean>();
   return ({ file, line, column }) => {
     const text = allowed.has(`${line}:${column}:${file}`) ? texts.get(file)?.[line - 1] : undefined;
-    return text !== undefined && isHarmless(text) ? text : undefined;
+    if (text === undefined) return undefined;
+    return memoized(harmless, text, () => isHarmless(text)) ? text : undefined;
   };
 }

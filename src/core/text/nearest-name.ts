@@ -53,7 +53,7 @@ export function nearestOfSameVersion(name: string, known: readonly string[]): st
 
 const LETTERS_PER_TYPO = 5;
 /** Long names often differ in one short word, as `sonarr-backup-secret` and `radarr-backup-secret` do. */
-const MAX_TYPOS = 2;
+export const MAX_TYPOS = 2;
 
 /** Whether this many edits can turn the rest of `a` into the rest of `b`. For few edits, it is far cheaper than the distance. */
 function isWithinEdits(a: string, b: string, edits: number, fromA = 0, fromB = 0): boolean {

@@ -103,6 +103,7 @@ export function referenceJudge(
     return {
       key,
       siblings: (accepts) => siblings.filter((one) => accepts(one.key.name)),
+      namesakes: () => siblings.filter((one) => one.key.name === key.name),
       replacesDeclared,
       isKindDeclared: siblings.length > 0,
       userName: via[0]?.name ?? '',

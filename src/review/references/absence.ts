@@ -7,6 +7,7 @@ import type { UnusedDeclaration } from '#core/model/unresolved.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { mayBeTypoOf, misspelledName } from '#core/text/nearest-name.ts';
 import type { UnrenderedInput } from '#review/coverage/unrendered.ts';
+import { type NameIndex, withoutHash } from './name-index.ts';
 import { createsByDefault, createsStorage, isProvided, takesOver } from './other-creators.ts';
 import { CLAIM } from './workload-needs.ts';
 
@@ -35,6 +36,8 @@ export interface Sibling {
 }
 
 type NameTest = (name: string) => boolean;
+/** Looks up all names that a rule can match, so that the others need no test. */
+type Shortlist = (index: NameIndex) => readonly string[];
 
 /** Counts the other objects that are needed for the same purpose. */
 export interface Peers {
@@ -50,10 +53,12 @@ export interface Absence {
   readonly userName: string;
   readonly purpose: Purpose;
   /**
-   * There can be thousands, so each rule selects them by name first. Those that have another name and another namespace
-   * may be left out.
+   * There can be thousands, so each rule selects them by name first. Those that are not visible, or not on the
+   * shortlist, may be left out.
    */
-  readonly siblings: (accepts: NameTest) => readonly Sibling[];
+  readonly siblings: (accepts: NameTest, shortlist?: Shortlist) => readonly Sibling[];
+  /** The siblings that have the wanted name, in any namespace. */
+  readonly namesakes: () => readonly Sibling[];
   /** The manifests declare an object of this kind, in any namespace. */
   readonly isKindDeclared: boolean;
   readonly peers: () => Peers;
@@ -95,11 +100,6 @@ const PEERS_PER_EXCEPTION = 10;
 /** Fewer accounts than this do not show that the repository declares all of them. */
 const ENOUGH_ACCOUNTS = 2;
 
-/** Removes the suffix that a generator of kustomize adds. */
-export function withoutHash(name: string): string {
-  return name.replace(/-[245-9bcdfghkmt]{10}$/, '');
-}
-
 /** Whether one name is the other with more words, as `wiki-config` is `wiki`. */
 function differsByWords(a: string, b: string): boolean {
   return a !== b && (`-${a}-`.includes(`-${b}-`) || `-${b}-`.includes(`-${a}-`));
@@ -119,6 +119,18 @@ function addsAffix(longer: string, shorter: string, userName: string): boolean {
   return false;
 }
 
+/** Splits a name at each hyphen: `a-b-c` gives `a` and `b-c`, and `a-b` and `c`. */
+function splitsOf(name: string): readonly (readonly [start: string, end: string])[] {
+  return [...name.matchAll(/-/g)].map(({ index }) => [name.slice(0, index), name.slice(index + 1)]);
+}
+
+/** Includes every name that `addsAffix` accepts as a longer or a shorter form of this one. */
+function affixVariants(name: string, userName: string): readonly string[] {
+  const longer = splitsOf(userName).flatMap(([start, end]) => [`${start}-${name}`, `${name}-${end}`]);
+  const shorter = splitsOf(name).flat();
+  return [`${userName}-${name}`, ...longer, ...shorter];
+}
+
 function didYouMean(name: string | undefined): Mistake | undefined {
   return name === undefined ? undefined : { clause: UNDECLARED, fix: `did you mean ${name}?` };
 }
@@ -131,8 +143,12 @@ function isOfBackup({ purpose }: Absence): boolean {
   return purpose === 'source' || purpose === 'storage';
 }
 
-function visibleSiblings({ siblings }: Absence, accepts: NameTest): readonly Sibling[] {
-  return siblings(accepts).filter(({ isVisible }) => isVisible);
+function visibleSiblings(
+  { siblings }: Absence,
+  accepts: NameTest,
+  shortlist?: Shortlist,
+): readonly Sibling[] {
+  return siblings(accepts, shortlist).filter(({ isVisible }) => isVisible);
 }
 
 /** Whether this is the only reference of its sort that the manifests leave open, apart from rare exceptions. */
@@ -151,7 +167,11 @@ const inUnusedFile: Rule = ({ findUnused }) => {
 };
 
 const misspelled: Rule = (absence) => {
-  const similar = visibleSiblings(absence, (name) => mayBeTypoOf(absence.key.name, name));
+  const similar = visibleSiblings(
+    absence,
+    (name) => mayBeTypoOf(absence.key.name, name),
+    (index) => index.near(absence.key.name),
+  );
   const names = similar.map(({ key }) => key.name);
   return didYouMean(misspelledName(absence.key.name, names));
 };
@@ -166,7 +186,9 @@ const lacksAffix: Rule = (absence) => {
   const { key, userName } = absence;
   const wanted = withoutHash(key.name);
   const overlaps: NameTest = (name) => name.includes(wanted) || key.name.includes(withoutHash(name));
-  const found = visibleSiblings(absence, overlaps).find((one) => {
+  const shortlist: Shortlist = (index) =>
+    [wanted, ...affixVariants(key.name, userName)].flatMap(index.withAnyHash);
+  const found = visibleSiblings(absence, overlaps, shortlist).find((one) => {
     const name = withoutHash(one.key.name);
     if (name === wanted) return true;
     if (!one.isOfSameBuild || one.isNamedByUser?.()) return false;
@@ -176,12 +198,13 @@ const lacksAffix: Rule = (absence) => {
 };
 
 const inOtherNamespace: Rule = (absence) => {
-  const { key, siblings, isNew } = absence;
+  const { key, namesakes, isNew } = absence;
+  if (!isNew && !isException(absence)) return undefined;
   // The Secrets of pods are often copied between namespaces by hand.
   const mayBeCopied = ({ isAdded, isOfSameBuild }: Sibling): boolean =>
     key.kind === 'Secret' && !isOfBackup(absence) && !isAdded && !isOfSameBuild;
-  const found = siblings((name) => name === key.name).find((one) => !mayBeCopied(one));
-  if (found === undefined || !(isNew || isException(absence))) return undefined;
+  const found = namesakes().find((one) => !mayBeCopied(one));
+  if (found === undefined) return undefined;
   return {
     clause: `is declared only in the namespace ${found.key.namespace}`,
     fix: `declare it in the namespace ${key.namespace}`,
@@ -244,11 +267,12 @@ const RULES: readonly Rule[] = [
 ];
 
 function mayBeInUnrendered(absence: Absence, { isStrong }: Mistake): boolean {
-  const { key, purpose, siblings, classesInUse = [] } = absence;
+  const { key, purpose, siblings, namesakes, classesInUse = [] } = absence;
   const inputs = absence.unrendered();
   if (isStrong) return inputs.some((one) => takesOver(one, key));
   if (purpose !== 'storage') return inputs.some((one) => createsByDefault(one, key));
-  const knownNames = [...siblings(() => true).map((one) => one.key.name), ...classesInUse];
+  const declared = [...siblings(() => true), ...namesakes()];
+  const knownNames = [...declared.map((one) => one.key.name), ...classesInUse];
   return inputs.some((one) => createsStorage(one, key, knownNames));
 }
 

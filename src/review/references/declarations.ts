@@ -1,12 +1,13 @@
 /** Looks up the objects that a set of manifests declares. Only the kinds that are asked for are parsed. */
 
 import type { Manifest } from '#core/model/manifest.ts';
-import { memoized } from '#core/object/memoized.ts';
+import { lazy, memoized } from '#core/object/memoized.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { Need } from '#core/run/start-problem.ts';
 import type { Lookup } from '#health/next-run/needs.ts';
 import type { Inventory } from '#review/merge/inventory.ts';
 import { declaredKeys } from './declared-keys.ts';
+import { indexNames, type NameIndex } from './name-index.ts';
 import { isLiteralNeed, WORKLOADS, workloadNeeds } from './workload-needs.ts';
 
 /** The knowledge of particular kinds, which other layers have. */
@@ -26,6 +27,14 @@ export interface Declaration {
   readonly source: Manifest;
 }
 
+/** The declarations of one kind in one cluster. Each list has the order of the manifests. */
+interface KindIndex {
+  readonly all: readonly Declaration[];
+  readonly names: () => NameIndex;
+  /** Without a namespace, it searches all. */
+  readonly named: (names: readonly string[], namespace?: string) => readonly Declaration[];
+}
+
 export interface Declarations {
   /** The schedules, workloads and releases. */
   readonly users: readonly Manifest[];
@@ -33,7 +42,7 @@ export interface Declarations {
   readonly workloads: readonly Manifest[];
   /** Each need has a namespace. */
   readonly needsOf: (user: Manifest) => readonly Need[];
-  readonly ofKind: (cluster: string, kind: string) => readonly Declaration[];
+  readonly ofKind: (cluster: string, kind: string) => KindIndex;
   /** The declarations of a kind that the user can refer to. */
   readonly visible: (user: Manifest, key: ObjectKey) => readonly Declaration[];
   readonly find: (user: Manifest, key: ObjectKey) => readonly Declaration[];
@@ -51,21 +60,38 @@ export function isVisible({ key }: Declaration, user: Manifest, wanted: ObjectKe
   return user.lacksNamespace || key.namespace === '' || key.namespace === wanted.namespace;
 }
 
+/** Undefined if the user may be applied to any namespace. */
+export function searchedNamespace(user: Manifest, wanted: ObjectKey): string | undefined {
+  return user.lacksNamespace ? undefined : wanted.namespace;
+}
+
+function indexKind(all: readonly Declaration[]): KindIndex {
+  const entries = all.map((declaration, position) => ({ ...declaration.key, declaration, position }));
+  const byName = Map.groupBy(entries, ({ name }) => name);
+  const byFullName = Map.groupBy(entries, ({ namespace, name }) => `${namespace}/${name}`);
+  const entriesOf = (name: string, namespace: string | undefined): typeof entries => {
+    if (namespace === undefined) return byName.get(name) ?? [];
+    return [namespace, ''].flatMap((one) => byFullName.get(`${one}/${name}`) ?? []);
+  };
+  return {
+    all,
+    names: lazy(() => indexNames(byName.keys())),
+    named: (names, namespace) => {
+      const found = new Set(names.flatMap((name) => entriesOf(name, namespace)));
+      return [...found].sort((a, b) => a.position - b.position).map(({ declaration }) => declaration);
+    },
+  };
+}
+
 export function indexDeclarations(side: Inventory, rules: ReferenceRules): Declarations {
-  const byKind = new Map<string, readonly Declaration[]>();
-  const byName = new Map<readonly Declaration[], ReadonlyMap<string, readonly Declaration[]>>();
+  const byKind = new Map<string, KindIndex>();
   const needs = new Map<Manifest, readonly Need[]>();
   const ofKind: Declarations['ofKind'] = (cluster, kind) =>
     memoized(byKind, `${cluster} ${kind}`, () => {
       const kinds = kind === 'Secret' ? rules.secretKinds : [kind];
       const sources = side.all.filter((one) => one.cluster === cluster && kinds.includes(one.key.kind));
-      return sources.flatMap((one) => declaredBy(one, rules));
+      return indexKind(sources.flatMap((one) => declaredBy(one, rules)));
     });
-  const named = (cluster: string, { kind, name }: ObjectKey): readonly Declaration[] => {
-    const all = ofKind(cluster, kind);
-    const index = memoized(byName, all, () => Map.groupBy(all, ({ key }) => key.name));
-    return index.get(name) ?? [];
-  };
   return {
     users: side.all.filter(({ key }) => WORKLOADS.includes(key.kind) || rules.scheduleNeeds.has(key.kind)),
     schedules: side.all.filter(({ key }) => rules.scheduleNeeds.has(key.kind)),
@@ -78,8 +104,8 @@ export function indexDeclarations(side: Inventory, rules: ReferenceRules): Decla
           .filter(isLiteralNeed);
       }),
     ofKind,
-    visible: (user, key) => ofKind(user.cluster, key.kind).filter((one) => isVisible(one, user, key)),
-    find: (user, key) => named(user.cluster, key).filter((one) => isVisible(one, user, key)),
+    visible: (user, key) => ofKind(user.cluster, key.kind).all.filter((one) => isVisible(one, user, key)),
+    find: (user, key) => ofKind(user.cluster, key.kind).named([key.name], searchedNamespace(user, key)),
   };
 }
 

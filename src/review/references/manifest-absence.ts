@@ -1,15 +1,16 @@
 /** Collects from the objects of all kinds what `findMistake` needs to know about a reference. */
 
 import type { Manifest } from '#core/model/manifest.ts';
-import { leavesOf, type UnusedDeclaration } from '#core/model/unresolved.ts';
+import { leavesOf, type Scalar, type UnusedDeclaration } from '#core/model/unresolved.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';
 import { isReferenceTo, type UnrenderedInput } from '#review/coverage/unrendered.ts';
 import { fieldOf, type Inventory, isSameObject } from '#review/merge/inventory.ts';
 import type { Absence, Peers, Purpose, Sibling } from './absence.ts';
-import { type Declaration, type Declarations, isVisible } from './declarations.ts';
+import { type Declaration, type Declarations, isVisible, searchedNamespace } from './declarations.ts';
 import { isProvided } from './other-creators.ts';
+import { indexPeers, type PeerLookup, type Use } from './peer-index.ts';
 
 /** What is known about a cluster or overlay in addition to its rendered objects. */
 export interface Surroundings {
@@ -29,16 +30,10 @@ export interface ManifestSet extends Side, Surroundings {
   readonly base?: Side;
 }
 
-/** One need of one user. */
-interface Use {
-  readonly user: Manifest;
-  readonly name: string;
-  readonly isDeclared: boolean;
-}
-
 const NO_PEERS: Peers = { declared: 0, undeclared: 0, isShared: false };
 
-const usesBySide = new WeakMap<Declarations, Map<string, readonly Use[]>>();
+const peersBySide = new WeakMap<Declarations, Map<string, PeerLookup>>();
+const workloadsBySide = new WeakMap<Declarations, ReadonlyMap<Scalar, ReadonlySet<Manifest>>>();
 
 function mentions(user: Manifest, name: string): boolean {
   if (!user.text.includes(name)) return false;
@@ -87,30 +82,32 @@ function usesOf(cluster: string, { group, kind }: ObjectKey, declarations: Decla
       const key = { group, kind, namespace: user.key.namespace, name };
       return isProvided(key) ? [] : { user, name, isDeclared: declarations.find(user, key).length > 0 };
     });
-  const known = memoized(usesBySide, declarations, () => new Map());
-  return memoized(known, `${cluster} ${kind}`, () => {
-    const users = declarations.users.filter((one) => one.cluster === cluster);
-    return users.flatMap(usesOfUser);
-  });
+  return declarations.users.filter((one) => one.cluster === cluster).flatMap(usesOfUser);
 }
 
 function peersOf(user: Manifest, key: ObjectKey, declarations: Declarations): Peers {
-  const uses = usesOf(user.cluster, key, declarations);
-  const isWanted = (use: Use): boolean => use.name === key.name && use.user.key.namespace === key.namespace;
-  const others = uses.filter((use) => !isWanted(use));
-  const countNames = (some: readonly Use[]): number => new Set(some.map(({ name }) => name)).size;
-  return {
-    declared: countNames(others.filter(({ isDeclared }) => isDeclared)),
-    undeclared: countNames(others.filter(({ isDeclared }) => !isDeclared)),
-    isShared: uses.some((use) => isWanted(use) && !isSameObject(use.user, user)),
-  };
+  const known = memoized(peersBySide, declarations, () => new Map());
+  const lookUp = memoized(known, `${user.cluster} ${key.kind}`, () =>
+    indexPeers(usesOf(user.cluster, key, declarations)),
+  );
+  return lookUp(user, key);
+}
+
+/** Lists the workloads under each value of their specs. */
+function indexWorkloads({ workloads }: Declarations): ReadonlyMap<Scalar, ReadonlySet<Manifest>> {
+  const byValue = new Map<Scalar, Set<Manifest>>();
+  for (const workload of workloads)
+    for (const { value } of leavesOf(workload.value['spec'] ?? null))
+      memoized(byValue, value, () => new Set()).add(workload);
+  return byValue;
 }
 
 /** A workload or a chart that needs a missing object fails at once, so someone would have noticed. */
 function isUsedByRunningPod(key: ObjectKey, set: ManifestSet): boolean {
   const isInNamespace = (namespace: string | undefined): boolean =>
     key.namespace === '' || (namespace ?? key.namespace) === key.namespace;
-  const { workloads } = set.declarations;
+  const byValue = memoized(workloadsBySide, set.declarations, () => indexWorkloads(set.declarations));
+  const workloads = [...(byValue.get(key.name) ?? [])];
   if (workloads.some((one) => isInNamespace(one.key.namespace) && refersTo(one, key))) return true;
   return set.unrendered().some((one) => isInNamespace(one.destination) && one.uses(key));
 }
@@ -118,20 +115,24 @@ function isUsedByRunningPod(key: ObjectKey, set: ManifestSet): boolean {
 export function absenceIn(set: ManifestSet, user: Manifest, key: ObjectKey, purpose: Purpose): Absence {
   const { declarations, base, unrendered, findUnused, isInOtherTarget } = set;
   const declared = declarations.ofKind(user.cluster, key.kind);
-  const candidates = declared.filter((one) => isVisible(one, user, key) || one.key.name === key.name);
-  const siblings: Absence['siblings'] = (accepts) =>
-    candidates
-      .filter((one) => accepts(one.key.name))
-      .map((one) => ({ ...siblingOf(one, user, set), isVisible: isVisible(one, user, key) }));
+  const toSibling = (one: Declaration): Sibling => ({
+    ...siblingOf(one, user, set),
+    isVisible: isVisible(one, user, key),
+  });
+  const siblings: Absence['siblings'] = (accepts, shortlist) => {
+    const names = shortlist?.(declared.names()) ?? declarations.visible(user, key).map((one) => one.key.name);
+    return declared.named(names.filter(accepts), searchedNamespace(user, key)).map(toSibling);
+  };
   const isOfPod = purpose === 'run' || purpose === 'workload';
   const isNew = base !== undefined;
   return {
     key,
     purpose,
     siblings,
+    namesakes: () => declared.named([key.name]).map(toSibling),
     unrendered,
     isNew,
-    isKindDeclared: declared.length > 0,
+    isKindDeclared: declared.all.length > 0,
     userName: user.key.name,
     isWholeCluster: user.parent !== undefined,
     peers: () => (isOfPod ? peersOf(user, key, (base ?? set).declarations) : NO_PEERS),

@@ -2,6 +2,7 @@
 
 import { posix } from 'node:path';
 import type { UnusedDeclaration } from '#core/model/unresolved.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { scalarTextAt } from '#core/object/value-at.ts';
 import { parseDocuments } from '#source/parse-data.ts';
@@ -15,6 +16,9 @@ export const NOT_FOR_DEPLOYMENT = /example|sample|template|tmpl|disabled|manual|
 const YAML_FILE = /\.ya?ml$/;
 /** A name that comes from the values may be that of an existing object, as with `serviceAccount.create: false`. */
 const CHOSEN_NAME = /\.Values|serviceAccountName|existing/i;
+
+/** By the inputs of a build, which all of its objects share. */
+const unlistedByBuild = new WeakMap<ReadonlySet<string>, readonly string[]>();
 
 /** A plain Secret is often left out on purpose, and applied by hand. */
 function declaringKinds({ kind }: ObjectKey): readonly string[] {
@@ -37,12 +41,14 @@ function findUnlisted(
   checkout: Checkout,
   isUsed: (file: string) => boolean,
 ): string | undefined {
-  return [...user.inputs]
-    .filter(isKustomizationFile)
-    .flatMap((file) => checkout.children(posix.dirname(file)))
-    .filter((file) => YAML_FILE.test(file) && checkout.has(file) && !checkout.isLink(file))
-    .filter((file) => !isUsed(file) && !NOT_FOR_DEPLOYMENT.test(posix.basename(file)))
-    .find((file) => declares(checkout.text(file), key));
+  const unlisted = memoized(unlistedByBuild, user.inputs, () =>
+    [...user.inputs]
+      .filter(isKustomizationFile)
+      .flatMap((file) => checkout.children(posix.dirname(file)))
+      .filter((file) => YAML_FILE.test(file) && checkout.has(file) && !checkout.isLink(file))
+      .filter((file) => !isUsed(file) && !NOT_FOR_DEPLOYMENT.test(posix.basename(file))),
+  );
+  return unlisted.find((file) => declares(checkout.text(file), key));
 }
 
 /** Whether a name such as `{{ .Release.Name }}-config` can give the wanted one. */

@@ -6,7 +6,7 @@ import type { KubeObject, ObjectKey, Place } from '#core/object/object.ts';
 import { storedFields } from '#core/object/value-at.ts';
 import type { ReferentDiff } from '#review/diff/diff.ts';
 import type { ObjectOutcome } from '#review/merge/outcomes.ts';
-import { withoutHash } from '#review/references/absence.ts';
+import { withoutHash } from '#review/references/name-index.ts';
 import type { DiffContext } from './compare-schedule.ts';
 import { declaredAddition, declaredEdit } from './declared-fields.ts';
 
