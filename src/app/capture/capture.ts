@@ -15,7 +15,7 @@ import { toChangeSetDocument } from '#core/change/document.ts';
 import { typeId } from '#core/model/observed.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { plural } from '#core/text/plural.ts';
-import { omit } from '#review/repository/copies.ts';
+import { omit } from '#review/repository/fields/copies.ts';
 import { recordingStore } from '#store/recording-store.ts';
 import { openCapture } from './read-capture.ts';
 

@@ -3,7 +3,7 @@ import type { CommonOptions } from '#app/options.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';
-import { deepMerge, omit } from '#review/repository/copies.ts';
+import { deepMerge, omit } from '#review/repository/fields/copies.ts';
 
 interface Override {
   readonly flag: string;

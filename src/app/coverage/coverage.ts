@@ -31,7 +31,7 @@ import type { CoverageDocument } from '#review/coverage/coverage-schema.ts';
 import { WORKLOAD_TYPES } from '#review/coverage/inventory.ts';
 import { whyUnread } from '#review/coverage/links.ts';
 import { type GapMeter, longestGapFinder } from '#review/coverage/longest-gap.ts';
-import { unevaluatedIn } from '#review/repository/unevaluated.ts';
+import { unevaluatedIn } from '#review/repository/unrendered/unevaluated.ts';
 import {
   fromCollected,
   kindsNeededForCoverage,

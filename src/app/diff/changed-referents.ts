@@ -2,8 +2,8 @@ import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import { mentionsCron } from '#review/repository/documents.ts';
-import type { Target } from '#review/repository/targets.ts';
+import type { Target } from '#review/repository/targets/targets.ts';
+import { mentionsCron } from '#review/repository/walk/documents.ts';
 
 function mayReferTo({ object, content }: UnresolvedInput, { group, name }: ObjectKey): boolean {
   const text = JSON.stringify(content);

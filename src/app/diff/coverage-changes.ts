@@ -22,7 +22,7 @@ import type { ComparedSide } from '#review/diff/compare/lookup.ts';
 import { shortenedRetention } from '#review/diff/compare/shortened-retention.ts';
 import type { ScheduleDiff } from '#review/diff/diff.ts';
 import type { ObjectOutcome } from '#review/merge/outcomes.ts';
-import { unevaluatedIn } from '#review/repository/unevaluated.ts';
+import { unevaluatedIn } from '#review/repository/unrendered/unevaluated.ts';
 import { idOf } from './live-state.ts';
 import type { TargetSides } from './repository-sides.ts';
 import type { DiffRequest } from './request.ts';

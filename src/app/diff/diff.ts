@@ -25,7 +25,7 @@ import { toDiffDocument } from '#review/diff/documents/diff-document.ts';
 import type { Acknowledgement } from '#review/diff/guards/acknowledgement.ts';
 import { acceptedFindings, trippedGuards, withIncidentalNotes } from '#review/diff/guards/guard.ts';
 import { withoutUntrackedValues } from '#review/diff/untracked-values.ts';
-import { changedUnevaluatedInputs, type PlainManifests } from '#review/repository/unevaluated.ts';
+import { changedUnevaluatedInputs, type PlainManifests } from '#review/repository/unrendered/unevaluated.ts';
 import { pathsOfSide, withAbsentPaths } from './absent-paths.ts';
 import { readCommitTrailers } from './commit-trailers.ts';
 import { findCoverageChanges } from './coverage-changes.ts';

@@ -7,7 +7,7 @@ import { configMapsOf } from '#review/diff/compare/used-config-maps.ts';
 import { fieldOf, type Inventory, manifestId } from '#review/merge/inventory.ts';
 import type { Merge } from '#review/merge/outcomes.ts';
 import type { Problem } from '#review/merge/problem.ts';
-import type { Target } from '#review/repository/targets.ts';
+import type { Target } from '#review/repository/targets/targets.ts';
 
 export function isData(object: Manifest, dataTypes: readonly ResourceType[]): boolean {
   if (object.key.kind === 'StatefulSet') return fieldOf(object, 'spec.volumeClaimTemplates') !== undefined;

@@ -4,7 +4,7 @@ import type { ResourceType } from '#core/object/resource.ts';
 import { type UnresolvedChange, unresolvedChanges } from '#review/diff/compare/unresolved-changes.ts';
 import { manifestId } from '#review/merge/inventory.ts';
 import type { Repository } from '#review/repository/repository.ts';
-import type { Target } from '#review/repository/targets.ts';
+import type { Target } from '#review/repository/targets/targets.ts';
 import { isData, withOwners } from './incidental-problems.ts';
 
 /**

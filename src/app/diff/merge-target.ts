@@ -8,8 +8,8 @@ import { type Inventory, indexManifests } from '#review/merge/inventory.ts';
 import { type MergeInput, type ObjectOutcome, predictMerge } from '#review/merge/outcomes.ts';
 import type { Problem } from '#review/merge/problem.ts';
 import { contentsKey, contentsOf, isContents, mayDeclare } from '#review/merge/unrendered.ts';
-import { ownerChainIds, type RenderedObject } from '#review/repository/rendered-object.ts';
-import type { Target } from '#review/repository/targets.ts';
+import type { Target } from '#review/repository/targets/targets.ts';
+import { ownerChainIds, type RenderedObject } from '#review/repository/walk/rendered-object.ts';
 import { incidentalProblems } from './incidental-problems.ts';
 import { type AllTargets, referenceContext } from './reference-context.ts';
 

@@ -7,7 +7,7 @@ import { EMPTY_TARGET } from '#app/load/repository.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { hasSameContent, indexManifests } from '#review/merge/inventory.ts';
-import type { Target } from '#review/repository/targets.ts';
+import type { Target } from '#review/repository/targets/targets.ts';
 import type { TargetPair } from './merge-target.ts';
 
 export interface ObjectMove {

@@ -7,8 +7,8 @@ import type { ObjectKey } from '#core/object/object.ts';
 import { inspectUnrendered } from '#review/coverage/unrendered.ts';
 import type { ReferenceContext } from '#review/merge/missing-references.ts';
 import { declaredBy } from '#review/references/declarations.ts';
-import type { RenderedObject } from '#review/repository/rendered-object.ts';
-import type { Target } from '#review/repository/targets.ts';
+import type { Target } from '#review/repository/targets/targets.ts';
+import type { RenderedObject } from '#review/repository/walk/rendered-object.ts';
 
 /** All targets of each side. */
 export type AllTargets = readonly [base: readonly Target[], head: readonly Target[]];

@@ -22,7 +22,7 @@ import {
   unresolvedChanges,
 } from '#review/diff/compare/unresolved-changes.ts';
 import type { Repository } from '#review/repository/repository.ts';
-import type { HasOwnerChain, Target } from '#review/repository/targets.ts';
+import type { HasOwnerChain, Target } from '#review/repository/targets/targets.ts';
 import type { Trial } from '#review/repository/trials/trial.ts';
 import { changedReferents } from './changed-referents.ts';
 import { schedulesAndData } from './incidental-problems.ts';

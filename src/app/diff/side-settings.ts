@@ -6,7 +6,7 @@ import { namespaceOf } from '#app/load/select.ts';
 import { checkReferences, type ReferenceCheck } from '#app/next-run/reference-check.ts';
 import type { Json, KubeObject, SourcedObject } from '#core/object/object.ts';
 import { asObject } from '#core/object/value-at.ts';
-import { omit, pick } from '#review/repository/copies.ts';
+import { omit, pick } from '#review/repository/fields/copies.ts';
 import type { DiffRequest } from './request.ts';
 import type { SideInput } from './side.ts';
 

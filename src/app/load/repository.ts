@@ -21,7 +21,7 @@ import { plural } from '#core/text/plural.ts';
 import { shortTargetName } from '#core/text/target-name.ts';
 import { whyIgnored } from '#review/merge/controllers.ts';
 import type { Repository } from '#review/repository/repository.ts';
-import type { Target, TargetObject } from '#review/repository/targets.ts';
+import type { Target, TargetObject } from '#review/repository/targets/targets.ts';
 import { rejectDuplicates } from '#source/objects/duplicates.ts';
 import { readObject } from '#source/objects/read-object.ts';
 import { CONFIG_MAP, mountedConfigMaps } from './installation.ts';

@@ -28,7 +28,7 @@ import {
   reportMissingObject,
 } from '#review/references/gaps.ts';
 import { absenceIn, type ManifestSet } from '#review/references/manifest-absence.ts';
-import { unevaluatedIn } from '#review/repository/unevaluated.ts';
+import { unevaluatedIn } from '#review/repository/unrendered/unevaluated.ts';
 import { REFERENCE_RULES } from './reference-rules.ts';
 
 export interface ReferenceCheck {

@@ -6,8 +6,8 @@ import { namespaceCycles } from '#review/merge/namespace-cycles.ts';
 import type { Problem } from '#review/merge/problem.ts';
 import { manifestProblems, type ServerChecks } from '#review/merge/rejections.ts';
 import { mayDeclare } from '#review/merge/unrendered.ts';
-import type { RenderedObject } from '#review/repository/rendered-object.ts';
-import type { Target } from '#review/repository/targets.ts';
+import type { Target } from '#review/repository/targets/targets.ts';
+import type { RenderedObject } from '#review/repository/walk/rendered-object.ts';
 
 /** Loads the schemas, which most commands do not need. */
 export async function serverChecks(fieldValidation: 'strict' | 'warn' | undefined): Promise<ServerChecks> {

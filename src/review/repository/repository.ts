@@ -4,34 +4,34 @@ import { unreadable } from '#source/files/file-diagnostics.ts';
 import type { Fault } from '#source/text/problem.ts';
 import type { ChartRelease } from './charts/chart-release.ts';
 import { findEditsWithoutEffect, withoutWrongGuesses } from './charts/guesses.ts';
-import { joinPaths } from './checkout.ts';
-import type { RenderedEntryPoint } from './entry-point.ts';
+import type { RenderedEntryPoint } from './discovery/entry-point.ts';
 import {
   discoverEntryPoints,
   manifestFiles,
   mayDeployUnrenderedFiles,
   walkAll,
   withoutOrphans,
-} from './entry-points.ts';
-import { RepositoryError } from './errors.ts';
-import { type Identity, identityOfClone, inferRepositoryIdentity } from './identity.ts';
-import { type InterimBuilds, renderInterimBuilds } from './interim.ts';
+} from './discovery/entry-points.ts';
 import {
   assertEntryPointsExist,
   assertEntryPointsHaveEffect,
   configuredCharts,
   namedEntries,
-} from './named-entries.ts';
-import { type OpenedSide, openSide, type RepositoryVersion, requireDirectory } from './open-side.ts';
-import { unmatchedOmissions } from './partial-renders.ts';
-import { nameRenderers, type Renderer, runRenderer } from './renderer.ts';
-import { groupIntoTargets, type RenderedVersion, type Target } from './targets.ts';
-import { trackedWords } from './tracked-text.ts';
+} from './discovery/named-entries.ts';
+import { nameRenderers, type Renderer, runRenderer } from './discovery/renderer.ts';
+import { RepositoryError } from './errors.ts';
+import { joinPaths } from './files/checkout.ts';
+import { type OpenedSide, openSide, type RepositoryVersion, requireDirectory } from './files/open-side.ts';
+import { trackedWords } from './files/tracked-text.ts';
+import { type Identity, identityOfClone, inferRepositoryIdentity } from './sources/identity.ts';
+import { type InterimBuilds, renderInterimBuilds } from './targets/interim.ts';
+import { unmatchedOmissions } from './targets/partial-renders.ts';
+import { groupIntoTargets, type RenderedVersion, type Target } from './targets/targets.ts';
 import { accountForChangedFiles, type ChangedFiles } from './trials/changed-files.ts';
 import { accountForLeftOutFiles } from './trials/left-out-files.ts';
-import { withoutForgotten } from './unlisted.ts';
-import { findUnrenderedFiles, type UnrenderedFile } from './unreached.ts';
-import type { WalkContext } from './walk.ts';
+import { withoutForgotten } from './unrendered/unlisted.ts';
+import { findUnrenderedFiles, type UnrenderedFile } from './unrendered/unreached.ts';
+import type { WalkContext } from './walk/walk.ts';
 import { openWorkspace, type Workspace, type WorkspaceOptions } from './workspace.ts';
 
 export interface RepositoryRequest extends WorkspaceOptions, Identity {

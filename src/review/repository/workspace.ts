@@ -7,8 +7,8 @@ import { memoized } from '#core/object/memoized.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { type ProgramOptions, runProgram } from '#source/run-program.ts';
 import { openResultCache } from './builders/result-cache.ts';
-import type { Checkout } from './checkout.ts';
 import { buildFailed, ProgramFailed, RepositoryError } from './errors.ts';
+import type { Checkout } from './files/checkout.ts';
 
 export const MAX_DEPTH = 32;
 const TIMEOUT_MS = 120_000;

@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { parseBaseUrl } from '#review/repository/remote.ts';
+import { parseBaseUrl } from '#review/repository/sources/remote.ts';
 import { selfSigned } from '#test/support/certificate.ts';
 import { cronJob } from '#test/support/repository-files.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';

@@ -6,14 +6,19 @@ import type { Json, JsonObject } from '#core/object/object.ts';
 import { fieldAt, itemsAt, objectAt, scalarTextAt, valueAt } from '#core/object/value-at.ts';
 import { evaluateTemplates, type TemplateJob } from '#review/repository/builders/go-template.ts';
 import { readInputFile } from '#review/repository/builders/helm.ts';
-import { joinPaths } from '#review/repository/checkout.ts';
-import { deepMerge, pick } from '#review/repository/copies.ts';
-import { parseAs } from '#review/repository/declare.ts';
-import { parseValue } from '#review/repository/documents.ts';
 import { buildFailed, catchUnresolvable, Unresolvable } from '#review/repository/errors.ts';
-import { gitSource } from '#review/repository/git-source.ts';
-import type { RenderedObject, RenderOutput, RenderPlan, Scope } from '#review/repository/rendered-object.ts';
-import { selectorMatcher } from '#review/repository/selector.ts';
+import { deepMerge, pick } from '#review/repository/fields/copies.ts';
+import { parseAs } from '#review/repository/fields/declare.ts';
+import { selectorMatcher } from '#review/repository/fields/selector.ts';
+import { joinPaths } from '#review/repository/files/checkout.ts';
+import { gitSource } from '#review/repository/sources/git-source.ts';
+import { parseValue } from '#review/repository/walk/documents.ts';
+import type {
+  RenderedObject,
+  RenderOutput,
+  RenderPlan,
+  Scope,
+} from '#review/repository/walk/rendered-object.ts';
 import { argoGlobMatcher } from './application.ts';
 import { ApplicationSet, GeneratorOptions, GitGenerator, type PathRule } from './objects.ts';
 

@@ -17,9 +17,12 @@ import {
 import { kustomize } from '#review/repository/builders/kustomize.ts';
 import { withOwnChart } from '#review/repository/builders/own-chart.ts';
 import { renderWithoutSecrets } from '#review/repository/builders/secret-values.ts';
-import { ancestors, filesBelow, joinPaths } from '#review/repository/checkout.ts';
-import { deepMerge, pick } from '#review/repository/copies.ts';
-import { parseAs } from '#review/repository/declare.ts';
+import { Unresolvable } from '#review/repository/errors.ts';
+import { deepMerge, pick } from '#review/repository/fields/copies.ts';
+import { parseAs } from '#review/repository/fields/declare.ts';
+import { ancestors, filesBelow, joinPaths } from '#review/repository/files/checkout.ts';
+import { dropExternalFilePaths, gitSource } from '#review/repository/sources/git-source.ts';
+import { isRemote } from '#review/repository/sources/remote.ts';
 import {
   findSyntaxError,
   fingerprints,
@@ -27,17 +30,14 @@ import {
   type RenderGap,
   type RenderResult,
   splitObjects,
-} from '#review/repository/documents.ts';
-import { Unresolvable } from '#review/repository/errors.ts';
-import { dropExternalFilePaths, gitSource } from '#review/repository/git-source.ts';
-import { isRemote } from '#review/repository/remote.ts';
+} from '#review/repository/walk/documents.ts';
 import type {
   RenderedObject,
   RenderOutput,
   RenderPlan,
   Scope,
   SecretInput,
-} from '#review/repository/rendered-object.ts';
+} from '#review/repository/walk/rendered-object.ts';
 import { destinationName } from './destination.ts';
 import { isHelmSecret, readHelmSecret, SECRET_PLACEHOLDER } from './helm-secrets.ts';
 import { Application, ApplicationSource } from './objects.ts';

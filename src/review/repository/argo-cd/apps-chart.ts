@@ -1,7 +1,7 @@
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { fieldAt, objectAt, scalarTextAt } from '#core/object/value-at.ts';
-import { omit } from '#review/repository/copies.ts';
-import type { RenderedDocument } from '#review/repository/documents.ts';
+import { omit } from '#review/repository/fields/copies.ts';
+import type { RenderedDocument } from '#review/repository/walk/documents.ts';
 
 /** The Argo project's chart that turns its values into Applications and ApplicationSets. */
 export const ARGOCD_APPS_CHART = 'argocd-apps';

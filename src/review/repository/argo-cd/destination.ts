@@ -2,7 +2,7 @@
 
 import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
 import type { Reader } from '#review/repository/builders/helm.ts';
-import { normalizeUrl } from '#review/repository/remote.ts';
+import { normalizeUrl } from '#review/repository/sources/remote.ts';
 import { parseDocuments } from '#source/parse-data.ts';
 import type { Application } from './objects.ts';
 

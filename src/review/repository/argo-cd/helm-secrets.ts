@@ -5,9 +5,9 @@ import { isObject } from '#core/object/canonical.ts';
 import type { Json } from '#core/object/object.ts';
 import { objectAt } from '#core/object/value-at.ts';
 import { type Release, readInputFile } from '#review/repository/builders/helm.ts';
-import { joinPaths } from '#review/repository/checkout.ts';
-import { omit } from '#review/repository/copies.ts';
-import type { Scope, SecretInput } from '#review/repository/rendered-object.ts';
+import { omit } from '#review/repository/fields/copies.ts';
+import { joinPaths } from '#review/repository/files/checkout.ts';
+import type { Scope, SecretInput } from '#review/repository/walk/rendered-object.ts';
 import { digest } from '#review/repository/workspace.ts';
 import { parseDocuments } from '#source/parse-data.ts';
 

@@ -3,7 +3,7 @@
  * See https://argo-cd.readthedocs.io/en/stable/user-guide/application-specification/.
  */
 import type * as z from 'zod/mini';
-import { fields, flag, ifSet, list, mapField, text, texts } from '#review/repository/declare.ts';
+import { fields, flag, ifSet, list, mapField, text, texts } from '#review/repository/fields/declare.ts';
 
 const capabilities = { apiVersions: texts, kubeVersion: text };
 /** The `helmCharts` of a kustomization have these fields too. */

@@ -1,5 +1,5 @@
-import type { Checkout } from '#review/repository/checkout.ts';
-import { withoutComments } from '#review/repository/text-search.ts';
+import type { Checkout } from '#review/repository/files/checkout.ts';
+import { withoutComments } from '#review/repository/files/text-search.ts';
 
 const found = new WeakMap<Checkout, readonly string[]>();
 

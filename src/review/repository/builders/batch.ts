@@ -4,8 +4,8 @@
  */
 import { setImmediate } from 'node:timers/promises';
 import { itemsAt, scalarTextAt } from '#core/object/value-at.ts';
-import { documentTexts } from '#review/repository/documents.ts';
 import { catchUnresolvable } from '#review/repository/errors.ts';
+import { documentTexts } from '#review/repository/walk/documents.ts';
 import { digest, type Tool, type Workspace } from '#review/repository/workspace.ts';
 import type { Staged } from './stage.ts';
 

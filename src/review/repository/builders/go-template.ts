@@ -1,7 +1,7 @@
 import type { JsonObject } from '#core/object/object.ts';
 import { itemsAt, scalarTextAt } from '#core/object/value-at.ts';
-import { parseValue } from '#review/repository/documents.ts';
-import { HELM } from '#review/repository/remote.ts';
+import { HELM } from '#review/repository/sources/remote.ts';
+import { parseValue } from '#review/repository/walk/documents.ts';
 import { digest, type Workspace } from '#review/repository/workspace.ts';
 import { helmTemplate } from './helm.ts';
 

@@ -4,8 +4,11 @@ import type { Json } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { fieldAt, itemsAt, objectAt, scalarTextAt } from '#core/object/value-at.ts';
 import { ARGOCD_APPS_CHART, declaredApplications } from '#review/repository/argo-cd/apps-chart.ts';
-import { type Checkout, joinPaths } from '#review/repository/checkout.ts';
-import { deepMerge, pick } from '#review/repository/copies.ts';
+import { buildFailed, catchUnresolvable, Unresolvable } from '#review/repository/errors.ts';
+import { deepMerge, pick } from '#review/repository/fields/copies.ts';
+import { type Checkout, joinPaths } from '#review/repository/files/checkout.ts';
+import { definedTemplates } from '#review/repository/files/text-search.ts';
+import { fetchChartArchive, HELM, type RemoteChart } from '#review/repository/sources/remote.ts';
 import {
   documentTexts,
   parseMap,
@@ -13,10 +16,7 @@ import {
   type RenderGap,
   type RenderResult,
   splitObjects,
-} from '#review/repository/documents.ts';
-import { buildFailed, catchUnresolvable, Unresolvable } from '#review/repository/errors.ts';
-import { fetchChartArchive, HELM, type RemoteChart } from '#review/repository/remote.ts';
-import { definedTemplates } from '#review/repository/text-search.ts';
+} from '#review/repository/walk/documents.ts';
 import { digest, type FileContents, MAX_DEPTH, type Workspace } from '#review/repository/workspace.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { apiVersionsOf } from './api-versions.ts';

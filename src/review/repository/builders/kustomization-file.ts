@@ -2,10 +2,10 @@ import { posix } from 'node:path';
 import { leavesOf } from '#core/model/unresolved.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { itemsAt, objectAt, scalarTextAt } from '#core/object/value-at.ts';
-import { type Checkout, joinPaths } from '#review/repository/checkout.ts';
-import { omit } from '#review/repository/copies.ts';
-import { parseMap } from '#review/repository/documents.ts';
 import { buildFailed } from '#review/repository/errors.ts';
+import { omit } from '#review/repository/fields/copies.ts';
+import { type Checkout, joinPaths } from '#review/repository/files/checkout.ts';
+import { parseMap } from '#review/repository/walk/documents.ts';
 import type { Reader } from './helm.ts';
 
 const NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];

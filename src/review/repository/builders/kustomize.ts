@@ -1,6 +1,6 @@
 import type { JsonObject } from '#core/object/object.ts';
-import { type RenderedDocument, type RenderResult, splitObjects } from '#review/repository/documents.ts';
 import { buildFailed, catchUnresolvable, Unresolvable } from '#review/repository/errors.ts';
+import { type RenderedDocument, type RenderResult, splitObjects } from '#review/repository/walk/documents.ts';
 import type { Workspace } from '#review/repository/workspace.ts';
 import { flattenStagedTree, KUSTOMIZE, runKustomize } from './batch.ts';
 import type { Reader } from './helm.ts';

@@ -1,6 +1,6 @@
 /** Replaces the named templates of a dependency that is not available, so that a chart's own objects still render. */
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
-import { documentTexts } from '#review/repository/documents.ts';
+import { documentTexts } from '#review/repository/walk/documents.ts';
 import type { FileContents } from '#review/repository/workspace.ts';
 
 const UNKNOWN_VALUE = `${PLACEHOLDER_PREFIX}template`;

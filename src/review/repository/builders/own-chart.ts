@@ -3,10 +3,10 @@
 import { existsSync } from 'node:fs';
 import type { JsonObject } from '#core/object/object.ts';
 import { fieldAt, objectAt, scalarTextAt } from '#core/object/value-at.ts';
-import { openCheckout } from '#review/repository/checkout.ts';
-import { pick } from '#review/repository/copies.ts';
 import { isHelmFailure, RepositoryError, Unresolvable } from '#review/repository/errors.ts';
-import type { RenderOutput, Scope } from '#review/repository/rendered-object.ts';
+import { pick } from '#review/repository/fields/copies.ts';
+import { openCheckout } from '#review/repository/files/checkout.ts';
+import type { RenderOutput, Scope } from '#review/repository/walk/rendered-object.ts';
 import { OWN_CHART } from './own-chart-files.ts';
 
 /** The chart and its version, from the recorded inputs of a HelmRelease or an Application. */

@@ -1,7 +1,7 @@
 /** Renders a release without the values that only its cluster can read. */
 
 import { RepositoryError, Unresolvable } from '#review/repository/errors.ts';
-import type { RenderOutput, Scope, SecretInput } from '#review/repository/rendered-object.ts';
+import type { RenderOutput, Scope, SecretInput } from '#review/repository/walk/rendered-object.ts';
 import { digest } from '#review/repository/workspace.ts';
 
 /** Calls `render` if there are no secret inputs, or if the scope allows leaving them out. Otherwise the release is unresolved. */

@@ -9,19 +9,19 @@ import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { fieldAt, itemsAt, objectAt, scalarTextAt, scalarTextsAt } from '#core/object/value-at.ts';
 import { Capabilities } from '#review/repository/argo-cd/objects.ts';
-import { type Checkout, joinPaths } from '#review/repository/checkout.ts';
-import { omit, pick } from '#review/repository/copies.ts';
-import { parseAs } from '#review/repository/declare.ts';
+import { buildFailed, catchUnresolvable, Unresolvable } from '#review/repository/errors.ts';
+import { omit, pick } from '#review/repository/fields/copies.ts';
+import { parseAs } from '#review/repository/fields/declare.ts';
+import { type Checkout, joinPaths } from '#review/repository/files/checkout.ts';
+import { withoutCrdSchemas } from '#review/repository/files/text-search.ts';
+import { fetchRemoteBase, isRemote, isRemoteFile, remoteFile } from '#review/repository/sources/remote.ts';
 import {
   type DocumentOrigin,
   documentTexts,
   fingerprints,
   parseValue,
   type RenderGap,
-} from '#review/repository/documents.ts';
-import { buildFailed, catchUnresolvable, Unresolvable } from '#review/repository/errors.ts';
-import { fetchRemoteBase, isRemote, isRemoteFile, remoteFile } from '#review/repository/remote.ts';
-import { withoutCrdSchemas } from '#review/repository/text-search.ts';
+} from '#review/repository/walk/documents.ts';
 import { digest, MAX_DEPTH, type Workspace } from '#review/repository/workspace.ts';
 import { parseEmbeddedYaml } from '#source/comparable.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';

@@ -3,12 +3,16 @@
 import { posix } from 'node:path';
 import { scalarTextAt } from '#core/object/value-at.ts';
 import { readInputFile, renderChart } from '#review/repository/builders/helm.ts';
-import { joinPaths } from '#review/repository/checkout.ts';
-import type { RenderedDocument, RenderResult } from '#review/repository/documents.ts';
-import { type EntryPoint, isFailed, type RenderedEntryPoint } from '#review/repository/entry-point.ts';
+import {
+  type EntryPoint,
+  isFailed,
+  type RenderedEntryPoint,
+} from '#review/repository/discovery/entry-point.ts';
 import { RepositoryError, Unresolvable } from '#review/repository/errors.ts';
-import type { RenderStep, Scope } from '#review/repository/rendered-object.ts';
-import type { WalkContext } from '#review/repository/walk.ts';
+import { joinPaths } from '#review/repository/files/checkout.ts';
+import type { RenderedDocument, RenderResult } from '#review/repository/walk/documents.ts';
+import type { RenderStep, Scope } from '#review/repository/walk/rendered-object.ts';
+import type { WalkContext } from '#review/repository/walk/walk.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import type { ChartRelease } from './chart-release.ts';
 import { pipelineValues } from './pipeline-values.ts';

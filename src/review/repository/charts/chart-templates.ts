@@ -1,15 +1,15 @@
 /** Reads from the text of a chart's templates which of them declare schedules, and which values they use. */
 import { posix } from 'node:path';
 import { itemsAt, scalarTextAt } from '#core/object/value-at.ts';
-import { ancestors, type Checkout, filesBelow, joinPaths } from '#review/repository/checkout.ts';
+import { ancestors, type Checkout, filesBelow, joinPaths } from '#review/repository/files/checkout.ts';
 import {
   calledTemplates,
   declaredKinds,
   definedTemplates,
   hasScheduleField,
   valuePathsIn,
-} from '#review/repository/text-search.ts';
-import type { WalkContext } from '#review/repository/walk.ts';
+} from '#review/repository/files/text-search.ts';
+import type { WalkContext } from '#review/repository/walk/walk.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { templatesOf } from './values-files.ts';
 

@@ -2,12 +2,12 @@
 
 import { posix } from 'node:path';
 import { cronExpressionsIn } from '#core/text/cron-pattern.ts';
-import { fingerprints, isFileChanged } from '#review/repository/documents.ts';
-import { isFailed, type RenderedEntryPoint } from '#review/repository/entry-point.ts';
-import { idOf } from '#review/repository/rendered-object.ts';
-import type { RenderedVersion } from '#review/repository/targets.ts';
-import { withoutComments } from '#review/repository/text-search.ts';
-import type { UnrenderedFile } from '#review/repository/unreached.ts';
+import { isFailed, type RenderedEntryPoint } from '#review/repository/discovery/entry-point.ts';
+import { withoutComments } from '#review/repository/files/text-search.ts';
+import type { RenderedVersion } from '#review/repository/targets/targets.ts';
+import type { UnrenderedFile } from '#review/repository/unrendered/unreached.ts';
+import { fingerprints, isFileChanged } from '#review/repository/walk/documents.ts';
+import { idOf } from '#review/repository/walk/rendered-object.ts';
 import { namesEnvironment } from './values-files.ts';
 
 /** Marks the failed builds below an entry point, such as a chart of Applications, that the change repairs. */

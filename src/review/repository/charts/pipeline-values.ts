@@ -3,10 +3,10 @@
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { fieldAt, objectAt } from '#core/object/value-at.ts';
-import { type Checkout, joinPaths } from '#review/repository/checkout.ts';
-import { deepMerge } from '#review/repository/copies.ts';
-import type { Scope } from '#review/repository/rendered-object.ts';
-import { withoutComments } from '#review/repository/text-search.ts';
+import { deepMerge } from '#review/repository/fields/copies.ts';
+import { type Checkout, joinPaths } from '#review/repository/files/checkout.ts';
+import { withoutComments } from '#review/repository/files/text-search.ts';
+import type { Scope } from '#review/repository/walk/rendered-object.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { templatesOf } from './values-files.ts';
 

@@ -2,7 +2,7 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { fieldAt, objectAt } from '#core/object/value-at.ts';
-import { actionsIn, valuePathsIn } from '#review/repository/text-search.ts';
+import { actionsIn, valuePathsIn } from '#review/repository/files/text-search.ts';
 
 type Path = readonly string[];
 /** The values that the dot and each variable can refer to. In a `range` they refer to several. */

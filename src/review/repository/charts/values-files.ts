@@ -11,10 +11,10 @@ import {
   isTestData,
   isWithin,
   joinPaths,
-} from '#review/repository/checkout.ts';
-import { ENVIRONMENT_WORD } from '#review/repository/clusters.ts';
-import { topLevelKeys, withoutComments } from '#review/repository/text-search.ts';
-import type { WalkContext } from '#review/repository/walk.ts';
+} from '#review/repository/files/checkout.ts';
+import { topLevelKeys, withoutComments } from '#review/repository/files/text-search.ts';
+import { ENVIRONMENT_WORD } from '#review/repository/targets/clusters.ts';
+import type { WalkContext } from '#review/repository/walk/walk.ts';
 
 type Context = Pick<WalkContext, 'checkout' | 'workspace' | 'isExcluded'>;
 

@@ -14,19 +14,19 @@ import { applyKustomizationEdits } from '#review/repository/builders/kustomizati
 import { kustomize } from '#review/repository/builders/kustomize.ts';
 import { isOwnChart, withOwnChart } from '#review/repository/builders/own-chart.ts';
 import { renderWithoutSecrets } from '#review/repository/builders/secret-values.ts';
-import { joinPaths } from '#review/repository/checkout.ts';
-import { pick } from '#review/repository/copies.ts';
-import { parseAs } from '#review/repository/declare.ts';
-import { parseMap, type RenderResult } from '#review/repository/documents.ts';
 import { Unresolvable } from '#review/repository/errors.ts';
-import { dropExternalFilePaths } from '#review/repository/git-source.ts';
+import { pick } from '#review/repository/fields/copies.ts';
+import { parseAs } from '#review/repository/fields/declare.ts';
+import { joinPaths } from '#review/repository/files/checkout.ts';
+import { dropExternalFilePaths } from '#review/repository/sources/git-source.ts';
+import { parseMap, type RenderResult } from '#review/repository/walk/documents.ts';
 import type {
   RenderedObject,
   RenderOutput,
   RenderPlan,
   Scope,
   SecretInput,
-} from '#review/repository/rendered-object.ts';
+} from '#review/repository/walk/rendered-object.ts';
 import { digest } from '#review/repository/workspace.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { HelmChart, HelmRelease, type Reference, Source } from './objects.ts';

@@ -8,18 +8,18 @@ import {
   readKustomizationFile,
 } from '#review/repository/builders/kustomization-file.ts';
 import { kustomize } from '#review/repository/builders/kustomize.ts';
-import { ancestors, type Checkout, joinPaths } from '#review/repository/checkout.ts';
-import { omit } from '#review/repository/copies.ts';
-import { parseAs } from '#review/repository/declare.ts';
 import { buildFailed } from '#review/repository/errors.ts';
-import { dropExternalFilePaths } from '#review/repository/git-source.ts';
+import { omit } from '#review/repository/fields/copies.ts';
+import { parseAs } from '#review/repository/fields/declare.ts';
+import { ancestors, type Checkout, joinPaths } from '#review/repository/files/checkout.ts';
+import { dropExternalFilePaths } from '#review/repository/sources/git-source.ts';
 import type {
   FindRendered,
   RenderedObject,
   RenderOutput,
   RenderPlan,
   Scope,
-} from '#review/repository/rendered-object.ts';
+} from '#review/repository/walk/rendered-object.ts';
 import { Kustomization, Source } from './objects.ts';
 import {
   countMissing,

@@ -1,6 +1,6 @@
 /** The fields of Flux objects that decide what is deployed. See https://fluxcd.io/flux/components/. */
 import type * as z from 'zod/mini';
-import { fields, flag, ifSet, list, mapField, text, texts } from '#review/repository/declare.ts';
+import { fields, flag, ifSet, list, mapField, text, texts } from '#review/repository/fields/declare.ts';
 
 const reference = { kind: text, namespace: text, name: text };
 const Reference = fields(reference);

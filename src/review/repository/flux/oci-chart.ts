@@ -3,8 +3,8 @@
  * See https://github.com/opencontainers/distribution-spec/blob/main/spec.md#pull.
  */
 import { parseJson } from '#core/object/parse-json.ts';
-import { fields, list, parseAs, text } from '#review/repository/declare.ts';
 import { buildFailed } from '#review/repository/errors.ts';
+import { fields, list, parseAs, text } from '#review/repository/fields/declare.ts';
 
 const Token = fields({ token: text, access_token: text });
 const Manifest = fields({ layers: list(fields({ mediaType: text, digest: text })) });

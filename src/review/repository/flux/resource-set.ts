@@ -7,18 +7,18 @@ import { compareText } from '#core/object/key.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
 import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
-import { pick } from '#review/repository/copies.ts';
-import { parseAs } from '#review/repository/declare.ts';
-import { parseMap, type RenderedDocument, splitObjects } from '#review/repository/documents.ts';
 import { Unresolvable } from '#review/repository/errors.ts';
+import { pick } from '#review/repository/fields/copies.ts';
+import { parseAs } from '#review/repository/fields/declare.ts';
+import { selectorMatcher } from '#review/repository/fields/selector.ts';
+import { parseMap, type RenderedDocument, splitObjects } from '#review/repository/walk/documents.ts';
 import type {
   FindRendered,
   RenderedObject,
   RenderOutput,
   RenderPlan,
   Scope,
-} from '#review/repository/rendered-object.ts';
-import { selectorMatcher } from '#review/repository/selector.ts';
+} from '#review/repository/walk/rendered-object.ts';
 import { InputProvider, ResourceSet } from './objects.ts';
 import { fillTemplates } from './resource-set-template.ts';
 

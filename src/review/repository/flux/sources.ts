@@ -1,11 +1,11 @@
 import { posix } from 'node:path';
 import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
-import { ancestors, type Checkout, isWithin, joinPaths } from '#review/repository/checkout.ts';
-import { pick } from '#review/repository/copies.ts';
-import { parseAs } from '#review/repository/declare.ts';
 import { Unresolvable } from '#review/repository/errors.ts';
-import { gitSource } from '#review/repository/git-source.ts';
-import type { FindRendered, RenderedObject, Scope } from '#review/repository/rendered-object.ts';
+import { pick } from '#review/repository/fields/copies.ts';
+import { parseAs } from '#review/repository/fields/declare.ts';
+import { ancestors, type Checkout, isWithin, joinPaths } from '#review/repository/files/checkout.ts';
+import { gitSource } from '#review/repository/sources/git-source.ts';
+import type { FindRendered, RenderedObject, Scope } from '#review/repository/walk/rendered-object.ts';
 import { SOPS_VALUE_PREFIX } from '#source/objects/encrypted.ts';
 import {
   type Artifact,

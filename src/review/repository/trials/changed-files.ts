@@ -16,13 +16,13 @@ import {
   scheduleKindsIn,
   scheduleTemplates,
 } from '#review/repository/charts/chart-templates.ts';
-import { isTestData, isWithin, joinPaths } from '#review/repository/checkout.ts';
-import { isFileChanged } from '#review/repository/documents.ts';
-import type { RenderedObject } from '#review/repository/rendered-object.ts';
-import type { RenderedVersion } from '#review/repository/targets.ts';
-import { definedTemplates, hasScheduleField, valuePathsIn } from '#review/repository/text-search.ts';
-import { findUnlistedFiles, mayBeManifest } from '#review/repository/unlisted.ts';
-import type { UnresolvedRender } from '#review/repository/unresolved-render.ts';
+import { isTestData, isWithin, joinPaths } from '#review/repository/files/checkout.ts';
+import { definedTemplates, hasScheduleField, valuePathsIn } from '#review/repository/files/text-search.ts';
+import type { RenderedVersion } from '#review/repository/targets/targets.ts';
+import { findUnlistedFiles, mayBeManifest } from '#review/repository/unrendered/unlisted.ts';
+import { isFileChanged } from '#review/repository/walk/documents.ts';
+import type { RenderedObject } from '#review/repository/walk/rendered-object.ts';
+import type { UnresolvedRender } from '#review/repository/walk/unresolved-render.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import {
   type ChangedValues,

@@ -11,10 +11,10 @@ import {
   valueReader,
 } from '#review/repository/charts/chart-templates.ts';
 import { ownerOfValues, templatesOf } from '#review/repository/charts/values-files.ts';
-import { joinPaths } from '#review/repository/checkout.ts';
-import { formerPath } from '#review/repository/moved-files.ts';
-import { createSourceLocator } from '#review/repository/source-locator.ts';
-import { actionsIn, namesIn, topLevelKeys, withoutComments } from '#review/repository/text-search.ts';
+import { joinPaths } from '#review/repository/files/checkout.ts';
+import { formerPath } from '#review/repository/files/moved-files.ts';
+import { createSourceLocator } from '#review/repository/files/source-locator.ts';
+import { actionsIn, namesIn, topLevelKeys, withoutComments } from '#review/repository/files/text-search.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import type { Versions } from './trial.ts';
 

@@ -7,12 +7,12 @@ import { guessedEntry } from '#review/repository/charts/chart-entries.ts';
 import { innermostChart, type ScheduleTemplate } from '#review/repository/charts/chart-templates.ts';
 import { findSwitches } from '#review/repository/charts/switches.ts';
 import { environmentsOf } from '#review/repository/charts/values-files.ts';
-import { joinPaths } from '#review/repository/checkout.ts';
-import { deepMerge } from '#review/repository/copies.ts';
-import { isFileChanged } from '#review/repository/documents.ts';
-import { formerPath } from '#review/repository/moved-files.ts';
-import type { RenderedVersion } from '#review/repository/targets.ts';
-import { schedulePositions } from '#review/repository/text-search.ts';
+import { deepMerge } from '#review/repository/fields/copies.ts';
+import { joinPaths } from '#review/repository/files/checkout.ts';
+import { formerPath } from '#review/repository/files/moved-files.ts';
+import { schedulePositions } from '#review/repository/files/text-search.ts';
+import type { RenderedVersion } from '#review/repository/targets/targets.ts';
+import { isFileChanged } from '#review/repository/walk/documents.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { findDuplicateKeys } from './duplicate-keys.ts';
 import {

@@ -2,10 +2,10 @@
 
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyText } from '#core/object/key.ts';
-import { formerPath } from '#review/repository/moved-files.ts';
-import type { RenderedObject } from '#review/repository/rendered-object.ts';
-import { createSourceLocator } from '#review/repository/source-locator.ts';
-import type { RenderedVersion } from '#review/repository/targets.ts';
+import { formerPath } from '#review/repository/files/moved-files.ts';
+import { createSourceLocator } from '#review/repository/files/source-locator.ts';
+import type { RenderedVersion } from '#review/repository/targets/targets.ts';
+import type { RenderedObject } from '#review/repository/walk/rendered-object.ts';
 import { parseData } from '#source/parse-data.ts';
 
 function duplicatesIn({ document }: RenderedObject): readonly string[] {

@@ -3,10 +3,10 @@
 import { posix } from 'node:path';
 import { scalarTextAt } from '#core/object/value-at.ts';
 import { scheduleKindsIn } from '#review/repository/charts/chart-templates.ts';
-import { isTestData } from '#review/repository/checkout.ts';
-import { isFileChanged } from '#review/repository/documents.ts';
-import type { RenderedVersion } from '#review/repository/targets.ts';
-import { findUnlistedFiles, mayBeManifest } from '#review/repository/unlisted.ts';
+import { isTestData } from '#review/repository/files/checkout.ts';
+import type { RenderedVersion } from '#review/repository/targets/targets.ts';
+import { findUnlistedFiles, mayBeManifest } from '#review/repository/unrendered/unlisted.ts';
+import { isFileChanged } from '#review/repository/walk/documents.ts';
 import { parseDocuments } from '#source/parse-data.ts';
 import type { ChangedFiles } from './changed-files.ts';
 import { notChecked, schedulesOf, type Versions } from './trial.ts';

@@ -6,15 +6,20 @@ import {
   findKustomizationFile,
   isKustomizationFile,
 } from '#review/repository/builders/kustomization-file.ts';
-import { ancestors } from '#review/repository/checkout.ts';
-import { findSyntaxError } from '#review/repository/documents.ts';
-import { filesEntry, findOverlays, manifestFiles, overlayEntry } from '#review/repository/entry-points.ts';
+import {
+  filesEntry,
+  findOverlays,
+  manifestFiles,
+  overlayEntry,
+} from '#review/repository/discovery/entry-points.ts';
 import { RepositoryError } from '#review/repository/errors.ts';
-import { formerPath } from '#review/repository/moved-files.ts';
-import type { RenderedVersion } from '#review/repository/targets.ts';
-import { withoutComments } from '#review/repository/text-search.ts';
-import { resourcesOf } from '#review/repository/unlisted.ts';
-import { NOT_FOR_DEPLOYMENT } from '#review/repository/unused-declarations.ts';
+import { ancestors } from '#review/repository/files/checkout.ts';
+import { formerPath } from '#review/repository/files/moved-files.ts';
+import { withoutComments } from '#review/repository/files/text-search.ts';
+import type { RenderedVersion } from '#review/repository/targets/targets.ts';
+import { resourcesOf } from '#review/repository/unrendered/unlisted.ts';
+import { NOT_FOR_DEPLOYMENT } from '#review/repository/unrendered/unused-declarations.ts';
+import { findSyntaxError } from '#review/repository/walk/documents.ts';
 import {
   type Attempt,
   attempt,

@@ -1,11 +1,11 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { guessIntendedType } from '#core/object/intended-type.ts';
 import type { Place, SourcedObject } from '#core/object/object.ts';
-import type { RenderedObject, RenderStep } from '#review/repository/rendered-object.ts';
-import { createSourceLocator } from '#review/repository/source-locator.ts';
-import type { RenderedVersion } from '#review/repository/targets.ts';
-import type { UnresolvedRender } from '#review/repository/unresolved-render.ts';
-import { renderRecursively } from '#review/repository/walk.ts';
+import { createSourceLocator } from '#review/repository/files/source-locator.ts';
+import type { RenderedVersion } from '#review/repository/targets/targets.ts';
+import type { RenderedObject, RenderStep } from '#review/repository/walk/rendered-object.ts';
+import type { UnresolvedRender } from '#review/repository/walk/unresolved-render.ts';
+import { renderRecursively } from '#review/repository/walk/walk.ts';
 import { readObject } from '#source/objects/read-object.ts';
 
 export type Versions = readonly [base: RenderedVersion, head: RenderedVersion];

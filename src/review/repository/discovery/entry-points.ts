@@ -4,34 +4,51 @@ import { memoized } from '#core/object/memoized.ts';
 import type { Json } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
 import { fieldAt, scalarTextAt, scalarTextsAt } from '#core/object/value-at.ts';
-import { parseIfYaml } from '#source/comparable.ts';
-import { kindsMentionedIn } from '#source/objects/unrelated.ts';
-import { parseDocuments } from '#source/parse-data.ts';
-import { readPlainFiles } from './argo-cd/application.ts';
-import { ARGOCD_APPS_CHART, declaredApplications } from './argo-cd/apps-chart.ts';
+import { readPlainFiles } from '#review/repository/argo-cd/application.ts';
+import { ARGOCD_APPS_CHART, declaredApplications } from '#review/repository/argo-cd/apps-chart.ts';
 import {
   findKustomizationFile,
   isKustomizationFile,
   readKustomizationFile,
-} from './builders/kustomization-file.ts';
-import { kustomize } from './builders/kustomize.ts';
-import { clusterChartEntry, discoverCharts, fallbackCharts } from './charts/chart-entries.ts';
-import { chartsIn, environmentsOf } from './charts/values-files.ts';
-import { ancestors, type Checkout, chartOf, isTestData, isWithin, joinPaths } from './checkout.ts';
-import { GITOPS_KINDS, LOOKUP_KINDS, mentionsCron, parseMap, type RenderedDocument } from './documents.ts';
-import { type EntryPoint, isFailed, type RenderedEntryPoint } from './entry-point.ts';
-import { catchUnresolvable } from './errors.ts';
-import { buildDirectory } from './flux/kustomization.ts';
-import { pathInBootstrapArtifact } from './flux/sources.ts';
-import type { RenderOutput, RenderStep, Scope } from './rendered-object.ts';
+} from '#review/repository/builders/kustomization-file.ts';
+import { kustomize } from '#review/repository/builders/kustomize.ts';
+import {
+  clusterChartEntry,
+  discoverCharts,
+  fallbackCharts,
+} from '#review/repository/charts/chart-entries.ts';
+import { chartsIn, environmentsOf } from '#review/repository/charts/values-files.ts';
+import { catchUnresolvable } from '#review/repository/errors.ts';
+import {
+  ancestors,
+  type Checkout,
+  chartOf,
+  isTestData,
+  isWithin,
+  joinPaths,
+} from '#review/repository/files/checkout.ts';
 import {
   FLUX_GROUP,
   mentionsApplication,
   mentionsFluxKustomization,
   withoutComments,
-} from './text-search.ts';
-import type { UnresolvedRender } from './unresolved-render.ts';
-import { renderRecursively, type WalkContext, type WalkResult } from './walk.ts';
+} from '#review/repository/files/text-search.ts';
+import { buildDirectory } from '#review/repository/flux/kustomization.ts';
+import { pathInBootstrapArtifact } from '#review/repository/flux/sources.ts';
+import {
+  GITOPS_KINDS,
+  LOOKUP_KINDS,
+  mentionsCron,
+  parseMap,
+  type RenderedDocument,
+} from '#review/repository/walk/documents.ts';
+import type { RenderOutput, RenderStep, Scope } from '#review/repository/walk/rendered-object.ts';
+import type { UnresolvedRender } from '#review/repository/walk/unresolved-render.ts';
+import { renderRecursively, type WalkContext, type WalkResult } from '#review/repository/walk/walk.ts';
+import { parseIfYaml } from '#source/comparable.ts';
+import { kindsMentionedIn } from '#source/objects/unrelated.ts';
+import { parseDocuments } from '#source/parse-data.ts';
+import { type EntryPoint, isFailed, type RenderedEntryPoint } from './entry-point.ts';
 
 export function manifestFiles({
   checkout,

@@ -1,6 +1,6 @@
 /** Tells the repository's own text from what a renderer adds from elsewhere, such as decrypted values. */
 
-import { gitLines } from './identity.ts';
+import { gitLines } from '#review/repository/sources/identity.ts';
 import type { OpenedSide } from './open-side.ts';
 
 /** A pipeline may decrypt files in the working tree, so only Git's index counts there. */

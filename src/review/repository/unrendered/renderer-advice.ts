@@ -1,6 +1,6 @@
 /** Suggests a `--renderer` command for the files of a tool that Minutehand does not run. */
 import { posix } from 'node:path';
-import { ancestors, type Checkout } from './checkout.ts';
+import { ancestors, type Checkout } from '#review/repository/files/checkout.ts';
 
 export const HELMFILE = /(?:^|\/)helmfile(?:\.ya?ml(?:\.gotmpl)?|\.d)$/;
 

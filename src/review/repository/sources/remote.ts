@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { UnresolvedReason } from '#core/model/unresolved.ts';
+import { buildFailed, RepositoryError, Unresolvable } from '#review/repository/errors.ts';
+import { type Checkout, openCheckout } from '#review/repository/files/checkout.ts';
+import { pullChart } from '#review/repository/flux/oci-chart.ts';
+import { digest, type Tool, type Workspace } from '#review/repository/workspace.ts';
 import { defaultLimits } from '#source/limits.ts';
-import { type Checkout, openCheckout } from './checkout.ts';
-import { buildFailed, RepositoryError, Unresolvable } from './errors.ts';
-import { pullChart } from './flux/oci-chart.ts';
-import { digest, type Tool, type Workspace } from './workspace.ts';
 
 export const HELM: Tool = {
   name: 'helm',

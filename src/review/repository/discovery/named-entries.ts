@@ -1,16 +1,16 @@
 /** The entry points that the user names, with `--entry` or in the configuration. */
 import { posix } from 'node:path';
-import { isKustomizationFile } from './builders/kustomization-file.ts';
-import { chartEntry, clusterChartEntry } from './charts/chart-entries.ts';
-import type { ChartRelease } from './charts/chart-release.ts';
-import { chartFinder, chartsIn, environmentsOf } from './charts/values-files.ts';
-import { type Checkout, chartOf, isWithin, joinPaths } from './checkout.ts';
-import { fingerprints } from './documents.ts';
+import { isKustomizationFile } from '#review/repository/builders/kustomization-file.ts';
+import { chartEntry, clusterChartEntry } from '#review/repository/charts/chart-entries.ts';
+import type { ChartRelease } from '#review/repository/charts/chart-release.ts';
+import { chartFinder, chartsIn, environmentsOf } from '#review/repository/charts/values-files.ts';
+import { RepositoryError } from '#review/repository/errors.ts';
+import { type Checkout, chartOf, isWithin, joinPaths } from '#review/repository/files/checkout.ts';
+import { fingerprints } from '#review/repository/walk/documents.ts';
+import type { RenderStep } from '#review/repository/walk/rendered-object.ts';
+import type { WalkContext } from '#review/repository/walk/walk.ts';
 import type { EntryPoint, RenderedEntryPoint } from './entry-point.ts';
 import { clusterEntry, filesEntry } from './entry-points.ts';
-import { RepositoryError } from './errors.ts';
-import type { RenderStep } from './rendered-object.ts';
-import type { WalkContext } from './walk.ts';
 
 /** A chart that is named without a values file is rendered with its defaults, so its environments are unresolved. */
 function defaultsEntry(chart: string, context: WalkContext): EntryPoint {

@@ -3,6 +3,9 @@
 import { manifestFaults } from '#core/model/manifest.ts';
 import { isTimingLeaf, leavesOf } from '#core/model/unresolved.ts';
 import type { Json } from '#core/object/object.ts';
+import { Unresolvable } from '#review/repository/errors.ts';
+import { UNKNOWN_VALUE_PATTERN } from '#review/repository/flux/substitute.ts';
+import type { Workspace } from '#review/repository/workspace.ts';
 import { describeUnsupportedSchedule } from '#source/comparable.ts';
 import { SOPS_VALUE_PREFIX } from '#source/objects/encrypted.ts';
 import {
@@ -12,13 +15,10 @@ import {
   type RenderedDocument,
   shouldCollect,
 } from './documents.ts';
-import { Unresolvable } from './errors.ts';
-import { UNKNOWN_VALUE_PATTERN } from './flux/substitute.ts';
 import { type ObjectSource, toRenderedObject } from './read-rendered.ts';
 import { plannerOf, type RenderQueue } from './render-queue.ts';
 import { idOf, type RenderedObject } from './rendered-object.ts';
 import type { UnresolvedRender } from './unresolved-render.ts';
-import type { Workspace } from './workspace.ts';
 
 /** Fields other than cron expressions that decide whether and when a schedule fires. */
 const DECISIVE =

@@ -1,7 +1,7 @@
 import type { Manifest } from '#core/model/manifest.ts';
-import type { RenderedObject } from './rendered-object.ts';
+import type { RenderedObject } from '#review/repository/walk/rendered-object.ts';
+import { ownerRenderer } from '#review/repository/walk/walk.ts';
 import type { RenderedVersion } from './targets.ts';
-import { ownerRenderer } from './walk.ts';
 
 const KINDS = ['Kustomization', 'HelmRelease', 'Application'];
 

@@ -4,18 +4,34 @@ import { posix } from 'node:path';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyText } from '#core/object/key.ts';
 import { scalarTextsAt } from '#core/object/value-at.ts';
+import {
+  findKustomizationFile,
+  isKustomizationFile,
+} from '#review/repository/builders/kustomization-file.ts';
+import { innermostChart, isPartial, scheduleKindsIn } from '#review/repository/charts/chart-templates.ts';
+import { templatesOf } from '#review/repository/charts/values-files.ts';
+import type { RenderedEntryPoint } from '#review/repository/discovery/entry-point.ts';
+import { mayDeployUnrenderedFiles } from '#review/repository/discovery/entry-points.ts';
+import {
+  ancestors,
+  type Checkout,
+  filesBelow,
+  isTestData,
+  isWithin,
+  joinPaths,
+} from '#review/repository/files/checkout.ts';
+import { formerPath, isOnlyMoved } from '#review/repository/files/moved-files.ts';
+import {
+  declaredKinds,
+  definedTemplates,
+  namesIn,
+  valuePathsIn,
+  withoutComments,
+} from '#review/repository/files/text-search.ts';
+import type { RenderedVersion } from '#review/repository/targets/targets.ts';
+import type { WalkContext } from '#review/repository/walk/walk.ts';
 import { parseIfYaml } from '#source/comparable.ts';
-import { findKustomizationFile, isKustomizationFile } from './builders/kustomization-file.ts';
-import { innermostChart, isPartial, scheduleKindsIn } from './charts/chart-templates.ts';
-import { templatesOf } from './charts/values-files.ts';
-import { ancestors, type Checkout, filesBelow, isTestData, isWithin, joinPaths } from './checkout.ts';
-import type { RenderedEntryPoint } from './entry-point.ts';
-import { mayDeployUnrenderedFiles } from './entry-points.ts';
-import { formerPath, isOnlyMoved } from './moved-files.ts';
-import type { RenderedVersion } from './targets.ts';
-import { declaredKinds, definedTemplates, namesIn, valuePathsIn, withoutComments } from './text-search.ts';
 import { NOT_FOR_DEPLOYMENT } from './unused-declarations.ts';
-import type { WalkContext } from './walk.ts';
 
 const DATA_KINDS = ['Secret', 'ExternalSecret', 'SealedSecret', 'PersistentVolumeClaim'];
 const MANIFEST = /\.(?:ya?ml|json)$/;

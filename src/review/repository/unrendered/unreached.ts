@@ -2,17 +2,36 @@
 
 import { posix } from 'node:path';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
+import {
+  findKustomizationFile,
+  isKustomizationFile,
+} from '#review/repository/builders/kustomization-file.ts';
+import type { RenderedEntryPoint } from '#review/repository/discovery/entry-point.ts';
+import {
+  manifestFiles,
+  mayDeployUnrenderedFiles,
+  rendersOrDeploysFile,
+} from '#review/repository/discovery/entry-points.ts';
+import {
+  ancestors,
+  type Checkout,
+  chartOf,
+  filesBelow,
+  isTestData,
+  joinPaths,
+} from '#review/repository/files/checkout.ts';
+import { mentionsFluxKustomization, withoutComments } from '#review/repository/files/text-search.ts';
+import {
+  canAffectSchedules,
+  fingerprints,
+  isFileChanged,
+  mentionsCron,
+} from '#review/repository/walk/documents.ts';
+import type { UnresolvedRender } from '#review/repository/walk/unresolved-render.ts';
+import type { WalkContext } from '#review/repository/walk/walk.ts';
 import { KINDS_WITHOUT_RUNS } from '#source/comparable.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
-import { findKustomizationFile, isKustomizationFile } from './builders/kustomization-file.ts';
-import { ancestors, type Checkout, chartOf, filesBelow, isTestData, joinPaths } from './checkout.ts';
-import { canAffectSchedules, fingerprints, isFileChanged, mentionsCron } from './documents.ts';
-import type { RenderedEntryPoint } from './entry-point.ts';
-import { manifestFiles, mayDeployUnrenderedFiles, rendersOrDeploysFile } from './entry-points.ts';
 import { HELMFILE, rendererAdvice } from './renderer-advice.ts';
-import { mentionsFluxKustomization, withoutComments } from './text-search.ts';
-import type { UnresolvedRender } from './unresolved-render.ts';
-import type { WalkContext } from './walk.ts';
 
 export interface UnrenderedFile extends UnresolvedInput {
   /** The kustomization next to it was rendered and does not list it. */

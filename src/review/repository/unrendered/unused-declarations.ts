@@ -5,11 +5,11 @@ import type { UnusedDeclaration } from '#core/model/unresolved.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { scalarTextAt } from '#core/object/value-at.ts';
+import { isKustomizationFile } from '#review/repository/builders/kustomization-file.ts';
+import { type Checkout, chartOf, filesBelow, joinPaths } from '#review/repository/files/checkout.ts';
+import { declaredKinds, declaredName, withoutComments } from '#review/repository/files/text-search.ts';
+import type { RenderedObject } from '#review/repository/walk/rendered-object.ts';
 import { parseDocuments } from '#source/parse-data.ts';
-import { isKustomizationFile } from './builders/kustomization-file.ts';
-import { type Checkout, chartOf, filesBelow, joinPaths } from './checkout.ts';
-import type { RenderedObject } from './rendered-object.ts';
-import { declaredKinds, declaredName, withoutComments } from './text-search.ts';
 
 /** Files that are meant to be copied or applied manually. */
 export const NOT_FOR_DEPLOYMENT = /example|sample|template|tmpl|disabled|manual|restore/i;

@@ -2,13 +2,18 @@ import { PLACEHOLDER_PREFIX, type UnresolvedReason } from '#core/model/unresolve
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { objectAt } from '#core/object/value-at.ts';
+import { isHelmFailure, type Unresolvable } from '#review/repository/errors.ts';
+import { type Checkout, filesBelow } from '#review/repository/files/checkout.ts';
+import {
+  mentionsApplication,
+  mentionsFluxKustomization,
+  namesIn,
+  withoutComments,
+} from '#review/repository/files/text-search.ts';
 import { parseEmbeddedYaml } from '#source/comparable.ts';
-import { type Checkout, filesBelow } from './checkout.ts';
 import { fingerprints } from './documents.ts';
-import { isHelmFailure, type Unresolvable } from './errors.ts';
 import type { ObjectSource } from './read-rendered.ts';
 import { idOf, type RenderedObject, type Scope, type SecretInput } from './rendered-object.ts';
-import { mentionsApplication, mentionsFluxKustomization, namesIn, withoutComments } from './text-search.ts';
 
 /** A chart, build or object that could not be rendered or evaluated. */
 export interface UnresolvedRender {

@@ -1,12 +1,12 @@
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { join, posix, resolve } from 'node:path';
+import { RepositoryError } from '#review/repository/errors.ts';
+import { gitLines } from '#review/repository/sources/identity.ts';
+import { digest, type Workspace } from '#review/repository/workspace.ts';
 import { walkCommitFiles } from '#source/git/commit-node.ts';
 import { openCommit } from '#source/git/open-commit.ts';
 import { extractCommit, loadCommit } from '#source/git/write-commit.ts';
 import { type Checkout, openCheckout } from './checkout.ts';
-import { RepositoryError } from './errors.ts';
-import { gitLines } from './identity.ts';
-import { digest, type Workspace } from './workspace.ts';
 
 export interface RepositoryVersion {
   readonly dir: string;

@@ -4,16 +4,16 @@ import { memoized } from '#core/object/memoized.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
 import { cronExpressionsIn } from '#core/text/cron-pattern.ts';
+import { buildFailed } from '#review/repository/errors.ts';
+import type { Checkout } from '#review/repository/files/checkout.ts';
+import { withoutComments, withoutCrdSchemas } from '#review/repository/files/text-search.ts';
+import { digest, type Workspace } from '#review/repository/workspace.ts';
 import { KINDS_WITHOUT_RUNS, parseIfYaml } from '#source/comparable.ts';
 import { defaultLimits } from '#source/limits.ts';
 import { listItems } from '#source/objects/list-items.ts';
 import { kindsMentionedIn, mayBeRelevant } from '#source/objects/unrelated.ts';
 import { parseDocuments } from '#source/parse-data.ts';
 import { splitDocuments } from '#source/text/split-documents.ts';
-import type { Checkout } from './checkout.ts';
-import { buildFailed } from './errors.ts';
-import { withoutComments, withoutCrdSchemas } from './text-search.ts';
-import { digest, type Workspace } from './workspace.ts';
 
 export interface DocumentOrigin {
   /** The manifest or template in the repository. */

@@ -2,10 +2,10 @@ import { leavesOf } from '#core/model/unresolved.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { FieldPath, Json, Place } from '#core/object/object.ts';
 import { fieldAt } from '#core/object/value-at.ts';
+import type { RenderedObject } from '#review/repository/walk/rendered-object.ts';
 import { type DataDocument, parseDocuments } from '#source/parse-data.ts';
 import { splitDocuments } from '#source/text/split-documents.ts';
 import type { Checkout } from './checkout.ts';
-import type { RenderedObject } from './rendered-object.ts';
 
 /** Traces rendered objects back to the lines that a person would edit. */
 export interface SourceLocator {

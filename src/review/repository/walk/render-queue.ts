@@ -1,12 +1,13 @@
 /** Holds the Flux and Argo CD objects that a walk has found and not yet rendered. */
 
-import { planApplicationRender } from './argo-cd/application.ts';
-import { planApplicationSetRender } from './argo-cd/application-set.ts';
-import { pick } from './copies.ts';
-import { buildFailed, RepositoryError, Unresolvable } from './errors.ts';
-import { planHelmReleaseRender } from './flux/helm-release.ts';
-import { planKustomizationRender } from './flux/kustomization.ts';
-import { planResourceSetRender } from './flux/resource-set.ts';
+import { planApplicationRender } from '#review/repository/argo-cd/application.ts';
+import { planApplicationSetRender } from '#review/repository/argo-cd/application-set.ts';
+import { buildFailed, RepositoryError, Unresolvable } from '#review/repository/errors.ts';
+import { pick } from '#review/repository/fields/copies.ts';
+import { planHelmReleaseRender } from '#review/repository/flux/helm-release.ts';
+import { planKustomizationRender } from '#review/repository/flux/kustomization.ts';
+import { planResourceSetRender } from '#review/repository/flux/resource-set.ts';
+import { MAX_DEPTH } from '#review/repository/workspace.ts';
 import type { ReferentIndex } from './referent-index.ts';
 import {
   idOf,
@@ -17,7 +18,6 @@ import {
   type RenderStep,
 } from './rendered-object.ts';
 import type { UnresolvedRender } from './unresolved-render.ts';
-import { MAX_DEPTH } from './workspace.ts';
 
 const PLANNERS = new Map<string, RenderPlanner>([
   ['kustomize.toolkit.fluxcd.io/Kustomization', planKustomizationRender],

@@ -1,5 +1,5 @@
-import { idOf, type RenderStep } from './rendered-object.ts';
-import type { WalkResult } from './walk.ts';
+import { idOf, type RenderStep } from '#review/repository/walk/rendered-object.ts';
+import type { WalkResult } from '#review/repository/walk/walk.ts';
 
 export interface EntryPoint {
   readonly name: string;

@@ -1,11 +1,11 @@
 import { resolve } from 'node:path';
-import type { Checkout } from './checkout.ts';
-import { RepositoryError, Unresolvable } from './errors.ts';
+import { RepositoryError, Unresolvable } from '#review/repository/errors.ts';
+import type { Checkout } from '#review/repository/files/checkout.ts';
+import { openSide } from '#review/repository/files/open-side.ts';
+import type { RenderOutput, Scope } from '#review/repository/walk/rendered-object.ts';
+import type { Workspace } from '#review/repository/workspace.ts';
 import { branchName, DEFAULT_REVISIONS, identityOfClone } from './identity.ts';
-import { openSide } from './open-side.ts';
 import { fetchRemoteRepository, normalizeUrl } from './remote.ts';
-import type { RenderOutput, Scope } from './rendered-object.ts';
-import type { Workspace } from './workspace.ts';
 
 /** The default and current branches are read from the working tree. Any other revision must be in the clone. */
 async function mappedCheckout(dir: string, revision: string, workspace: Workspace): Promise<Checkout> {

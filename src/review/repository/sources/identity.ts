@@ -1,7 +1,7 @@
+import { type Checkout, joinPaths } from '#review/repository/files/checkout.ts';
+import { withoutComments } from '#review/repository/files/text-search.ts';
 import { runGit } from '#source/git/git.ts';
-import { type Checkout, joinPaths } from './checkout.ts';
 import { normalizeUrl } from './remote.ts';
-import { withoutComments } from './text-search.ts';
 
 /** The URLs and revisions by which Flux and Argo CD objects refer to the repository that is being read. */
 export interface Identity {

@@ -1,13 +1,13 @@
 /** Runs the user's own commands instead of discovering how a repository is deployed. */
 
+import { buildFailed, catchUnresolvable, RepositoryError } from '#review/repository/errors.ts';
+import type { OpenedSide } from '#review/repository/files/open-side.ts';
+import { splitObjects } from '#review/repository/walk/documents.ts';
+import type { RenderOutput, RenderStep } from '#review/repository/walk/rendered-object.ts';
+import { renderRecursively, type WalkContext } from '#review/repository/walk/walk.ts';
+import type { Tool } from '#review/repository/workspace.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
-import { splitObjects } from './documents.ts';
 import type { RenderedEntryPoint } from './entry-point.ts';
-import { buildFailed, catchUnresolvable, RepositoryError } from './errors.ts';
-import type { OpenedSide } from './open-side.ts';
-import type { RenderOutput, RenderStep } from './rendered-object.ts';
-import { renderRecursively, type WalkContext } from './walk.ts';
-import type { Tool } from './workspace.ts';
 
 export interface Renderer {
   /** The name of its target. */

@@ -7,7 +7,7 @@ import * as z from 'zod/mini';
 import { isObject } from '#core/object/canonical.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { buildFailed } from './errors.ts';
+import { buildFailed } from '#review/repository/errors.ts';
 
 function orElse<T extends z.ZodMiniType>(empty: Json, schema: T) {
   return z.pipe(

@@ -3,13 +3,13 @@ import { memoized } from '#core/object/memoized.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
 import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
+import { deepMerge, omit } from '#review/repository/fields/copies.ts';
+import { headerOf } from '#review/repository/files/text-search.ts';
+import { substitute } from '#review/repository/flux/substitute.ts';
+import type { Workspace } from '#review/repository/workspace.ts';
 import { parseDocuments } from '#source/parse-data.ts';
-import { deepMerge, omit } from './copies.ts';
 import { parseMap, type RenderedDocument } from './documents.ts';
-import { substitute } from './flux/substitute.ts';
 import type { RenderedObject } from './rendered-object.ts';
-import { headerOf } from './text-search.ts';
-import type { Workspace } from './workspace.ts';
 
 const NONE: readonly string[] = [];
 

@@ -1,10 +1,10 @@
 import type { Manifest, PackagedChart } from '#core/model/manifest.ts';
 import { keyId } from '#core/object/key.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import type { Reader } from './builders/helm.ts';
+import type { Reader } from '#review/repository/builders/helm.ts';
+import type { VariableLookup } from '#review/repository/flux/substitute.ts';
+import type { Identity } from '#review/repository/sources/identity.ts';
 import type { RenderedDocument, RenderGap } from './documents.ts';
-import type { VariableLookup } from './flux/substitute.ts';
-import type { Identity } from './identity.ts';
 
 /** A source of Helm values that is encrypted, or is not in the repository. */
 export interface SecretInput {

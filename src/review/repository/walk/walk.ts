@@ -1,6 +1,6 @@
 import pLimit, { type LimitFunction } from 'p-limit';
+import { catchUnresolvable } from '#review/repository/errors.ts';
 import { LOOKUP_KINDS, shouldCollect } from './documents.ts';
-import { catchUnresolvable } from './errors.ts';
 import { type Findings, findingsIn, type OutputReader, unlessUnparsable } from './output-findings.ts';
 import { type ObjectSource, toRenderedObject } from './read-rendered.ts';
 import { indexReferents, type ReferentIndex } from './referent-index.ts';

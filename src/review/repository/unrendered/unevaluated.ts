@@ -6,13 +6,13 @@ import type { Json, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { groupOf, type ResourceType } from '#core/object/resource.ts';
 import { textMember } from '#core/object/value-at.ts';
 import { looksLikeCron } from '#core/text/cron-pattern.ts';
+import { namesIn, withoutComments } from '#review/repository/files/text-search.ts';
 import { describeUnsupportedSchedule, parseEmbeddedYaml } from '#source/comparable.ts';
 import type { SourceText } from '#source/manifests.ts';
 import { isKustomization } from '#source/objects/interpret.ts';
 import { declaredKey } from '#source/objects/object-key.ts';
 import { chartPathResolver, mayBeRelevant } from '#source/objects/unrelated.ts';
 import { type DataDocument, parseDocuments } from '#source/parse-data.ts';
-import { namesIn, withoutComments } from './text-search.ts';
 
 /** One side of a comparison that was read as plain manifests. */
 export interface PlainManifests {

@@ -3,9 +3,9 @@
  * Secret, for example, such a comparison would show a backup that stops.
  */
 
-import { idOf } from './rendered-object.ts';
+import { idOf } from '#review/repository/walk/rendered-object.ts';
+import type { PartialRender } from '#review/repository/walk/unresolved-render.ts';
 import type { RenderedVersion } from './targets.ts';
-import type { PartialRender } from './unresolved-render.ts';
 
 const RELEASE_KINDS = ['HelmRelease', 'Application'];
 

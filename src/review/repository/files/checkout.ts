@@ -1,9 +1,9 @@
 import { isAbsolute, join, posix, relative, sep } from 'node:path';
 import { memoized } from '#core/object/memoized.ts';
+import { buildFailed, RepositoryError } from '#review/repository/errors.ts';
 import type { Tree, TreeEntry } from '#source/files/tree.ts';
 import { workTree } from '#source/files/work-tree.ts';
 import { defaultLimits } from '#source/limits.ts';
-import { buildFailed, RepositoryError } from './errors.ts';
 
 const MAX_FILES = 200_000;
 /** Names that are never listed. A malicious commit can contain entries named `.` and `..`. */

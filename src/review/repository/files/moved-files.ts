@@ -2,9 +2,9 @@
 
 import { posix } from 'node:path';
 import { sameValue } from '#core/object/canonical.ts';
+import { digest, type Workspace } from '#review/repository/workspace.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import type { Checkout } from './checkout.ts';
-import { digest, type Workspace } from './workspace.ts';
 
 /** Counts the equal names at the end of two paths: 2 for `a/shop/job.yaml` and `b/shop/job.yaml`. */
 function sharedEnding(a: string, b: string): number {

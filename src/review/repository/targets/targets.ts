@@ -5,18 +5,18 @@ import { distinctBy } from '#core/object/distinct.ts';
 import { compareText, keyText } from '#core/object/key.ts';
 import type { FieldPath, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import { fieldAt, objectAt } from '#core/object/value-at.ts';
+import { registeredClusters } from '#review/repository/argo-cd/destination.ts';
+import { isOwnChart } from '#review/repository/builders/own-chart.ts';
+import { isFailed, type RenderedEntryPoint } from '#review/repository/discovery/entry-point.ts';
+import { omit } from '#review/repository/fields/copies.ts';
+import { createSourceLocator, type SourceLocator } from '#review/repository/files/source-locator.ts';
+import { findUnusedDeclaration } from '#review/repository/unrendered/unused-declarations.ts';
+import { idOf, ownerChainIds, type RenderedObject } from '#review/repository/walk/rendered-object.ts';
+import type { UnresolvedRender } from '#review/repository/walk/unresolved-render.ts';
+import type { WalkContext } from '#review/repository/walk/walk.ts';
 import { readObject } from '#source/objects/read-object.ts';
 import type { CollectedObject } from '#source/rendered-target.ts';
-import { registeredClusters } from './argo-cd/destination.ts';
-import { isOwnChart } from './builders/own-chart.ts';
 import { type Delivery, environmentOf, nameClusters, targetName } from './clusters.ts';
-import { omit } from './copies.ts';
-import { isFailed, type RenderedEntryPoint } from './entry-point.ts';
-import { idOf, ownerChainIds, type RenderedObject } from './rendered-object.ts';
-import { createSourceLocator, type SourceLocator } from './source-locator.ts';
-import type { UnresolvedRender } from './unresolved-render.ts';
-import { findUnusedDeclaration } from './unused-declarations.ts';
-import type { WalkContext } from './walk.ts';
 
 export interface HasOwnerChain {
   /**
