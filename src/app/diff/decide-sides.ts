@@ -13,9 +13,10 @@ import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
 import { type AssumedState, assumeLatestSlotsRan } from '#review/diff/compare/assume-settled.ts';
 import type { ComparedSide } from '#review/diff/compare/lookup.ts';
+import { configurationsOf } from './compared-configurations.ts';
 import { idOf, overlayLive, withAssumedStatus } from './live-state.ts';
 import { isSideComplete, type SideInput, sideName, stripRevisionFromMessages } from './side.ts';
-import { type ConfiguredSide, configurationsOf } from './side-settings.ts';
+import type { ConfiguredSide } from './side-settings.ts';
 
 /** A missing referent is at most a warning, because it may be defined elsewhere. */
 function absentReferents({ reconciliation }: Tick, { references }: ConfiguredSide): readonly Diagnostic[] {

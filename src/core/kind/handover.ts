@@ -132,10 +132,10 @@ export function mistypedHandover(
 ): string | undefined {
   if (!isNativelySuspended(kind, object)) return undefined;
   const meant = isHandedOver(kind, object) ? SUSPEND_ANNOTATION : SCHEDULER_ANNOTATION;
-  return findings
+  const found = findings
     .filter(({ code }) => code === 'UnknownKey' || code === 'InvalidHandover')
-    .map(({ what, fix }) => `${what}; ${fix}`)
-    .find((text) => text.includes(meant));
+    .find(({ path, resembles }) => path.at(-1) === meant || resembles === meant);
+  return found && `${found.what}; ${found.fix}`;
 }
 
 /**

@@ -49,7 +49,7 @@ function keyProblem(
   field: Field,
   key: string,
   allowed: readonly string[] | undefined,
-): Pick<Finding, 'what' | 'fix'> | undefined {
+): Pick<Finding, 'what' | 'fix' | 'resembles'> | undefined {
   const name = key.slice(key.indexOf('/') + 1);
   const home = key.startsWith(ANNOTATION_PREFIX) ? homeOf(name) : undefined;
   const noun = field.slice(0, -1);
@@ -60,7 +60,8 @@ function keyProblem(
     const what = `unknown ${noun} ${key.slice(0, 120)}`;
     if (meant === undefined) return { what, fix: 'remove it, or use a prefix of your own' };
     const place = homeOf(meant) === field ? '' : ` in metadata.${homeOf(meant)}`;
-    return { what, fix: `did you mean ${ANNOTATION_PREFIX}${meant}${place}?` };
+    const resembles = `${ANNOTATION_PREFIX}${meant}`;
+    return { what, fix: `did you mean ${resembles}${place}?`, resembles };
   }
   if (allowed?.includes(name) === false && !name.startsWith(PARAMETER_KEY))
     return {

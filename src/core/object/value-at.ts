@@ -1,6 +1,6 @@
 /**
  * Reads the fields of objects that nothing has validated. A missing field, or one of another type, is never an error.
- * The accessors for dotted paths in `operators` and `analysis/merge` are built on these.
+ * The accessors for dotted paths in `schedules/operators` and `review/merge` are built on these.
  */
 
 import { isObject } from './canonical.ts';

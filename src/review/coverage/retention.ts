@@ -1,16 +1,27 @@
 /** Compares retention rules by the backups that they keep, so that a rule can be written in another way. */
+
 import type { KeepRule } from '#core/kind/backup-rules.ts';
+import type { GfsRule } from '#core/run/gfs.ts';
 import { plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 
+type PeriodLimit = Exclude<keyof GfsRule, 'keepLatest'>;
+
+interface Period {
+  readonly seconds: number;
+  readonly unit: string;
+  readonly name: string;
+}
+
 const HOUR = 3600;
-const PERIODS = [
-  { limit: 'keepHourly', seconds: HOUR, unit: 'hour', name: 'hourly' },
-  { limit: 'keepDaily', seconds: 24 * HOUR, unit: 'day', name: 'daily' },
-  { limit: 'keepWeekly', seconds: 168 * HOUR, unit: 'week', name: 'weekly' },
-  { limit: 'keepMonthly', seconds: 730 * HOUR, unit: 'month', name: 'monthly' },
-  { limit: 'keepAnnual', seconds: 8760 * HOUR, unit: 'year', name: 'yearly' },
-] as const;
+const PERIODS: Readonly<Record<PeriodLimit, Period>> = {
+  keepHourly: { seconds: HOUR, unit: 'hour', name: 'hourly' },
+  keepDaily: { seconds: 24 * HOUR, unit: 'day', name: 'daily' },
+  keepWeekly: { seconds: 168 * HOUR, unit: 'week', name: 'weekly' },
+  keepMonthly: { seconds: 730 * HOUR, unit: 'month', name: 'monthly' },
+  keepAnnual: { seconds: 8760 * HOUR, unit: 'year', name: 'yearly' },
+};
+const PERIOD_LIMITS = Object.keys(PERIODS) as readonly PeriodLimit[];
 
 /** A rule keeps one backup for each `step` seconds, back to the age `span`. */
 interface Tier {
@@ -21,12 +32,13 @@ interface Tier {
 /** The newest backup is always kept. A period without a backup does not count towards a limit. */
 function tiersOf(rule: KeepRule, gap: number): readonly Tier[] {
   // Jitter, clock changes and long months stretch the gap a little.
-  const interval = PERIODS.find(({ seconds }) => gap >= seconds && gap < seconds * 1.1)?.seconds ?? gap;
+  const period = Object.values(PERIODS).find(({ seconds }) => gap >= seconds && gap < seconds * 1.1);
+  const interval = period?.seconds ?? gap;
   return [
     { step: interval, span: rule.keepSeconds ?? 0 },
     { step: interval, span: interval * (rule.keepLatest || 1) },
-    ...PERIODS.map(({ limit, seconds }) => {
-      const step = Math.max(seconds, interval);
+    ...PERIOD_LIMITS.map((limit) => {
+      const step = Math.max(PERIODS[limit].seconds, interval);
       return { step, span: step * (rule[limit] ?? 0) };
     }),
   ];
@@ -38,7 +50,7 @@ function reachOf(tiers: readonly Tier[], step: number): number {
 }
 
 function lossText(step: number, before: number, after: number): string | [] {
-  const period = PERIODS.find(({ seconds }) => seconds === step);
+  const period = Object.values(PERIODS).find(({ seconds }) => seconds === step);
   const count = Math.floor((before - after) / step);
   if (!(count > 0)) return [];
   if (count === Number.POSITIVE_INFINITY)
