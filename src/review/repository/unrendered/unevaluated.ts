@@ -1,3 +1,4 @@
+import { memoized } from '#core/object/memoized.ts';
 import { posix } from 'node:path';
 import { leavesOf, type UnresolvedInput } from '#core/model/unresolved.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -26,7 +27,7 @@ interface Context {
   /** Every word of the kustomizations and the Flux and Argo CD objects: the files and objects that they may use. */
   readonly mentioned: ReadonlySet<string>;
   /** The lines at which the evaluated objects of a file start. */
-  readonly evaluated: ReadonlyMap<string | undefined, readonly ({ readonly line: number } | undefined)[]>;
+  readonly evaluated: ReadonlyMap<string, ReadonlySet<number>>;
 }
 
 type Description = Pick<UnresolvedInput, 'reason' | 'message'> & { readonly content?: Json };
@@ -67,16 +68,27 @@ function describeData(
   return hasCron ? notRendered('a file with a cron expression') : undefined;
 }
 
+function startLinesByFile(objects: readonly SourcedObject[]): Context['evaluated'] {
+  const byFile = new Map<string, Set<number>>();
+  for (const { file, line } of objects.flatMap(({ placeOf }) => placeOf?.([]) ?? []))
+    memoized(byFile, file, () => new Set()).add(line);
+  return byFile;
+}
+
+function hasEvaluatedObject(file: string, { lines: [first, last] }: DataDocument, context: Context): boolean {
+  const starts = context.evaluated.get(file);
+  for (let line = first; line <= last; line++) if (starts?.has(line)) return true;
+  return false;
+}
+
 function describe(
   { file, name }: SourceText,
   document: DataDocument,
   context: Context,
 ): Description | undefined {
-  const { value, lines } = document;
+  const { value } = document;
   const text = withoutComments(document.text);
-  const isEvaluated = context.evaluated
-    .get(file)
-    ?.some((at) => at && at.line >= lines[0] && at.line <= lines[1]);
+  const isEvaluated = hasEvaluatedObject(file, document, context);
   if (KUSTOMIZATION.test(file) || (isObject(value) && isKustomization(value, file)))
     return notRendered('a kustomization');
   if (!isEvaluated && context.pathInChart(file) !== undefined) return notRendered('a Helm chart');
@@ -131,10 +143,7 @@ export function changedUnevaluatedInputs(
   const pathInChart = chartPathResolver(texts.map(({ file }) => file));
   const changedOf = (side: PlainManifests, other: PlainManifests): readonly UnresolvedInput[] => {
     const others = Map.groupBy(other.texts, ({ name }) => name);
-    const evaluated = Map.groupBy(
-      side.objects.map(({ placeOf }) => placeOf?.([])),
-      (place) => place?.file,
-    );
+    const evaluated = startLinesByFile(side.objects);
     return side.texts
       .filter(({ name, text }) => !others.get(name)?.some((one) => one.text === text))
       .flatMap((source) => entriesOf(source, { types, pathInChart, mentioned, evaluated }));
