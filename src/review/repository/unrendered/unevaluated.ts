@@ -1,8 +1,8 @@
-import { memoized } from '#core/object/memoized.ts';
 import { posix } from 'node:path';
 import { leavesOf, type UnresolvedInput } from '#core/model/unresolved.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { Json, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { groupOf, type ResourceType } from '#core/object/resource.ts';
 import { textMember } from '#core/object/value-at.ts';
