@@ -132,9 +132,12 @@ export function mistypedHandover(
 ): string | undefined {
   if (!isNativelySuspended(kind, object)) return undefined;
   const meant = isHandedOver(kind, object) ? SUSPEND_ANNOTATION : SCHEDULER_ANNOTATION;
-  const found = findings
-    .filter(({ code }) => code === 'UnknownKey' || code === 'InvalidHandover')
-    .find(({ path, resembles }) => path.at(-1) === meant || resembles === meant);
+  const found = findings.find(({ code, path, resembles }) => {
+    const key = path.at(-1);
+    if (code === 'UnknownKey') return key === meant || resembles === meant;
+    // A pause annotation without a handover does no harm, because the schedule is suspended anyway.
+    return code === 'InvalidHandover' && (key === meant || key !== SUSPEND_ANNOTATION);
+  });
   return found && `${found.what}; ${found.fix}`;
 }
 
