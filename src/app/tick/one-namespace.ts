@@ -5,7 +5,6 @@ import type { Session } from '#app/load/session.ts';
 import { allObjects } from '#core/model/observed.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
-import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { type EvaluateOptions, type Evaluation, evaluate } from './tick.ts';
 
 /** The message for a missing schedule says what other namespaces have. */
@@ -21,8 +20,9 @@ export async function evaluateForNamespace(session: Session, options?: EvaluateO
   const namespace = namespaceOf(session.options);
   if (session.ref.kind !== 'cluster' || namespace === undefined) return evaluate(session, options);
 
+  const schedules = session.kinds.filter(({ run }) => run === JOB).map(({ resource }) => resource);
   // A plan must read the same runs as the tick that applies it.
-  const types = session.scope === 'tick' ? [CRON_JOB] : [CRON_JOB, JOB, EVENT];
+  const types = session.scope === 'tick' ? schedules : [...schedules, JOB, EVENT];
   const reads = { ...session.reads, local: { types, namespace } };
   const evaluation = await evaluate({ ...session, reads }, options);
   return lacksSubject(evaluation, namespace) ? evaluate(session, options) : evaluation;
