@@ -25,6 +25,8 @@ export const QUICK = files(
   'review/{coverage,diff}/**/*',
   'app/{apply,backup-files,import,manual}/*',
   'app/tick/{follow-up,groups,lease,orders,plan-anchor,run-tick,saved-plan,shard}',
+  'app/{history/wrong-clock,query/backup-verdicts,query/explain-retention}',
+  'system/properties/{counterexamples,snapshot-counterexamples}',
   'system/{calendars,scenarios}/*',
   'system/three-uses',
 ).difference(NOT_FAST);

@@ -3,9 +3,12 @@ import { applyChangeSet } from '#app/apply/apply.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { reconcile } from '#core/reconcile/reconcile.ts';
+import { KINDS } from '#kinds.ts';
 import { SCHEDULE, SNAPSHOT } from '#schedules/snapshot-schedule/resources.ts';
 import { mergePatched } from '#test/fakes/api-server/update.ts';
 import { mover, policy, schedule, snapshot } from '#test/schedules/snapshot-schedule/world.ts';
+import { observedOf } from '#test/system/properties/support/decided.ts';
 import { planTick, SETTINGS } from '#test/system/properties/support/tick.ts';
 import { applyTick, found, linesOf, NOW, reasonsOf, statusOf, storeOf, withStatus } from './apply-world.ts';
 
@@ -216,6 +219,19 @@ describe('Snapshot retention', () => {
     change(store);
     const { changeSet } = await planTick(store, NOW, { ...SETTINGS, ...MANAGED });
     expect(changeSet.counts.deletes).toBe(count);
+  });
+
+  test.each([
+    ['everything', 1, () => true],
+    ['only the schedule', 0, ({ kind }) => kind === 'SnapshotSchedule'],
+  ])('in a tick that selects %s, plans %i deletes', (_title, count, isSelected) => {
+    const input = {
+      observed: observedOf(objects),
+      kinds: KINDS,
+      settings: { ...SETTINGS, ...MANAGED },
+      now: NOW,
+    };
+    expect(reconcile({ ...input, isSelected }).changeSet.counts.deletes).toBe(count);
   });
 
   test('is off by default', async () => {

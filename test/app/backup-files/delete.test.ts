@@ -9,6 +9,7 @@ import { artifactFile } from '#backups/storage/artifact-uri.ts';
 import { keyOf } from '#core/object/key.ts';
 import { AT, FAILED, LOST, Series } from '#test/backups/support/series.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
+import { runOnStore } from '#test/support/run-on-store.ts';
 import { SETTINGS } from '#test/system/properties/support/tick.ts';
 
 const FILES = ['a.dump', 'a.dump.roles', 'a.dump.sha256', 'a.dump.json'];
@@ -355,4 +356,27 @@ test.each([
   ['cluster', { selector: 'team=a' }, 'cannot select Backups'],
 ])('delete in a %s with the options %j fails with: %s', async (kind, options, message) => {
   await expect(deleteBackups({ ref: { kind }, options }, ['backup/a'])).rejects.toThrow(message);
+});
+
+test('a namesake in another namespace stays', async () => {
+  const site = siteWith((s) =>
+    s.store.put(new Series({}, { namespace: 'books' }).manual({}, 'a').backups[0]),
+  );
+  const { status } = await site.delete();
+  expect([status, site.left, site.find('a').metadata.namespace]).toEqual(['complete', 'a b c', 'books']);
+});
+
+test.each([
+  ['', 'default'],
+  [' -n books', 'books'],
+])('delete backup/a%s looks only in the namespace %s', async (flags, namespace) => {
+  const { stderr } = await runOnStore(`delete backup/a${flags} --yes`, new Site().store, AT);
+  expect(stderr).toContain(`the namespace ${namespace} has no Backup named a`);
+});
+
+test('with a source and a name that is already gone, delete warns and removes the other Backup', async () => {
+  const site = new Site();
+  const { notices } = await site.delete(['backup/a', 'backup/x'], { source: '/mnt' });
+  expect(JSON.stringify(notices)).toContain('has no Backup named x');
+  expect(site.left).toBe('b c');
 });

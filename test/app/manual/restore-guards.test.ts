@@ -143,6 +143,12 @@ test.each([
   ['a collapse after the recovery', 'skips', lost().restore(0).nights(1).nights(1, { size: 10_000 })],
   ['a larger undo Backup', 'asks', lost().undo(LARGER)],
   ['a larger undo Backup and a later night', 'goes on', lost().undo(LARGER).nights(1)],
+  ['a larger ordinary Backup', 'goes on', lost().nights(1, LARGER)],
+  [
+    'a larger undo Backup of the old cluster, which this one owns',
+    'goes on',
+    lost().undo(LARGER).rebuild().own(),
+  ],
   ['a final Backup after a restore', 'asks', withFinal(lost().restore(0))],
   ['a final Backup that is being restored', 'skips', withFinal(lost().restore(0)).restore(1, 'Running')],
   ['a final Backup that is accepted now', 'skips', withFinal(lost().restore(0)).accept()],
@@ -177,4 +183,9 @@ test.each([
     { backup: restorePointOf(backup), target: plan.spec.applicationRef },
   );
   expect(found.metadata.name).toBe(expected);
+});
+
+test("restore --lost judges a Plan by its own Backups, and not by a namesake's in another namespace", async () => {
+  const before = (store) => new Series({}, { namespace: 'books' }).nights(1).objects.forEach(store.put);
+  expect(await run('restore --lost -A', { before })).toMatchObject({ hasFailed: false, created: 1 });
 });

@@ -10,7 +10,7 @@ const BACKFILL = 'backfill cj/a --from 2027-03-02T02:00:00Z';
 const FORBIDDEN = { kind: 'forbidden', message: 'exceeded quota' };
 
 /** The hourly CronJobs a and b. Each new Job ends at once. */
-async function run(line, { a = {}, b = {}, end = 'Complete', prepare = undefined }) {
+async function run(line, { a = {}, b = {}, end = 'Complete', config = '', prepare = undefined }) {
   const hourly = { cron: '0 * * * *', last: '03:00', group: '' };
   const store = memoryStore({
     objects: memberObjects([
@@ -27,7 +27,9 @@ async function run(line, { a = {}, b = {}, end = 'Complete', prepare = undefined
     store.edit(keyOf(object), (job) => ({ ...job, status: { conditions: [{ type: end, status: 'True' }] } }));
     return result;
   }
-  const { code, stdout, stderr } = await runOnStore(`${line} -n shop`, { ...store, create }, NOW);
+  const { code, stdout, stderr } = await runOnStore(`${line} -n shop`, { ...store, create }, NOW, {
+    readText: async () => config,
+  });
   return { code, created, output: stdout + stderr };
 }
 
@@ -45,6 +47,13 @@ test.concurrent.each([
   ['run cj/a', 'a terminating schedule', 0, 'being deleted', TERMINATING],
   ['run cj/a', 'a busy group', 0, 'concurrency group', BUSY_GROUP],
   ['run cj/a cj/b', 'one group', 0, 'concurrency group', ONE_GROUP],
+  [
+    'backfill plan/a --from 2027-03-02T02:00:00Z --config config.yaml',
+    'a lane budget of 1',
+    1,
+    'To continue',
+    { a: { plan: true }, config: 'budgets: {maxCreatesPerLane: 1}' },
+  ],
   ['run cj/a --wait', 'a failing Job', 1, 'failed', { end: 'Failed' }],
   ['run cj/a cj/b --wait', 'failing Jobs', 2, 'failed', { end: 'Failed' }],
   [BACKFILL, 'a terminating schedule', 0, 'being deleted', TERMINATING],
@@ -81,6 +90,13 @@ test.concurrent.each([
   ['run cj/a cj/b', 'two groups', 2, { a: { group: 'db' }, b: { group: 'files' } }],
   ['run cj/a cj/b --despite-running', 'one group', 2, ONE_GROUP],
   ['run cj/a --despite-running', 'a busy group', 1, BUSY_GROUP],
+  [
+    `${BACKFILL} --to 2027-03-02T02:00:00Z`,
+    'no missing run in a busy group',
+    0,
+    { a: { group: 'db', run: { at: '02:00' } } },
+  ],
+  [`${BACKFILL} --dry-run=client`, 'two missing runs', 0, {}],
   ['run cj/a --wait', 'a succeeding Job', 1, {}],
   [`${BACKFILL} --despite-running`, 'a busy group', 2, BUSY_GROUP],
   [`${BACKFILL} --wait 1m --despite-running`, 'an unfinished earlier slot', 2, EARLIER_RUN],

@@ -282,6 +282,26 @@ test.each([
   ],
   ['a fall to exactly a tenth that healed 31 days ago', '3', (s) => sizes(s, 400, 40).nights(32)],
   ['a fall below a tenth that healed 31 days ago', '1 2 3', (s) => sizes(s, 400, 39).nights(32)],
+  [
+    'exactly a week since a manual backup',
+    '2',
+    (s) => s.manual().wait(1).nights(1).setTime('2027-03-07T13:00:00Z'),
+  ],
+  [
+    'exactly a week since an undo Backup',
+    '2',
+    (s) => s.undo().wait(1).nights(1).setTime('2027-03-07T13:00:00Z'),
+  ],
+  [
+    'exactly a week since a restore',
+    '2',
+    (s) => s.nights(1, { 'restored-at': AT }).nights(1).setTime('2027-03-08T04:00:00Z'),
+  ],
+  [
+    'exactly 30 days since a halving healed',
+    '1 2 3',
+    (s) => sizes(s, 400, 150, 400).setTime('2027-04-02T03:00:00Z'),
+  ],
   ['a rebuild and --own', '2 4', (s) => s.nights(2).rebuild().own().nights(2)],
   [
     'a recovery from an owned Backup, beside an imported one',
@@ -351,6 +371,33 @@ const NEAR_MISSES = [
     'a rebuild and an accepted time in the future',
     'after-rebuild',
     (s) => s.rebuild().nights(1).accept('2099-01-01T00:00:00Z'),
+  ],
+  [
+    'a rebuild and an unfinished restore',
+    'after-rebuild',
+    (s) => s.rebuild().restore(0, 'Running').nights(1),
+  ],
+  [
+    'a rebuild and a restore of an own Backup',
+    'after-rebuild',
+    (s) => s.rebuild().nights(1).restore(1).nights(1),
+  ],
+  [
+    'a halving and a dropped database that is not excluded',
+    'after-loss',
+    (s) =>
+      s
+        .nights(1, BOTH)
+        .nights(1, HALVED)
+        .nights(1, { ...BOTH, ...HALVED }),
+  ],
+  [
+    "a halving of a neighbour's data",
+    'after-loss',
+    (s) =>
+      s
+        .nights(1, { writer: 'a' }, { writer: 'b', imported: AT })
+        .nights(1, { writer: 'a' }, { writer: 'b', imported: AT, ...HALVED }),
   ],
   ['a rebuild and a halving', 'after-loss', (s) => s.rebuild().nights(1, HALVED)],
   [

@@ -112,6 +112,11 @@ export class Series {
     return this;
   }
 
+  setTime(text) {
+    this.now = Date.parse(text) / 1000;
+    return this;
+  }
+
   restore(index, phase = 'Succeeded', spec = {}) {
     this.now += 600;
     this.restores.push({

@@ -246,3 +246,21 @@ test('the rejected Backup of a long dump makes its Plan stuck five minutes after
     cause: expect.stringContaining('creating Backup'),
   });
 });
+
+test.each([
+  ['nothing', 1, {}],
+  ['its class', 2, { backupClassName: 'gold' }],
+  ['its application', 2, { applicationRef: { kind: 'Redis', name: 'carts' } }],
+])('if the Plan changes %s between two waiting slots, they take %i dumps', async (_title, count, fields) => {
+  const site = siteWith('* * * * *');
+  site.put({ ...site.first('BackupClass'), metadata: { name: 'gold' } });
+  site.put({ ...site.first('Redis'), metadata: { name: 'carts', namespace: 'shop' } });
+  const recover = driverOff(site);
+  await site.tick();
+  site.store.edit(keyOf(site.first('Plan')), (old) => ({ ...old, spec: { ...old.spec, ...fields } }));
+  await site.tick();
+  site.annotate(site.first('Plan'), { suspend: 'true' });
+  recover();
+  await site.tick();
+  expect(site.all('Job')).toHaveLength(count);
+});
