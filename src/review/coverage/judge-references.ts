@@ -11,8 +11,15 @@ import { keyId } from '#core/object/key.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { CLAIM } from '#core/object/resource.ts';
-import { type Absence, findMistake, type Mistake, type Peers } from '#review/references/absence.ts';
+import {
+  type Absence,
+  findMistake,
+  type Mistake,
+  type Peers,
+  type Sibling,
+} from '#review/references/absence.ts';
 import type { Coverage, JudgedReference } from './coverage.ts';
+import { type DeclaredKeys, indexKeys, type PeerCounter, peerCounter } from './reference-indexes.ts';
 import { isReferenceTo, likelyCreates, type UnrenderedInput } from './unrendered.ts';
 
 interface Context {
@@ -57,10 +64,6 @@ function isUsed(key: ObjectKey, { inventory, hidden }: Context): boolean {
   );
 }
 
-function countTargets(references: readonly BackupReference[], wanted: BackupReference['state']): number {
-  return new Set(references.flatMap(({ id, state }) => (state === wanted ? id : []))).size;
-}
-
 /** Returns a function that adds a caveat to each reference that is missing. */
 export function referenceJudge(
   all: readonly BackupReference[],
@@ -75,37 +78,34 @@ export function referenceJudge(
   const formerInputs = new Set(base?.unresolved.map(inputId));
   const wasFound = ({ state }: BackupReference): boolean => state === 'found';
 
-  /** The backups of the same operator are the best guide to what belongs in Git. */
+  const counters = new Map<string, PeerCounter>();
   const countPeers = (reference: BackupReference): Peers => {
-    const others = peersOf(reference).filter(({ id }) => id !== reference.id);
-    const closest = others.filter(({ via }) => via[0]?.group === reference.via[0]?.group);
-    const peers = closest.length > 0 ? closest : others;
-    return {
-      declared: countTargets(peers, 'found'),
-      undeclared: countTargets(peers, 'absent'),
-      isShared: new Set(byId(reference).map(scheduleId)).size > 1,
-    };
+    const count = memoized(counters, peerGroupOf(reference), () => peerCounter(peersOf(reference)));
+    return { ...count(reference), isShared: new Set(byId(reference).map(scheduleId)).size > 1 };
   };
 
+  const indexes = new Map<readonly ObjectKey[], DeclaredKeys>();
   const absenceOf = (reference: BackupReference, key: ObjectKey, replacesDeclared: boolean): Absence => {
     const { role, via, others } = reference;
-    const siblings = others
-      .filter(({ name }) => name !== '')
-      .map((other) => ({
-        key: other,
-        isVisible: other.namespace === '' || other.namespace === key.namespace,
-        // A claim or a database that a pod uses may still lack a backup.
-        isUsed: () =>
-          byId({ ...reference, id: keyId(other) }).length > 0 ||
-          (role === 'secret' && isUsed(other, context)),
-      }));
+    const declared = memoized(indexes, others, () => indexKeys(others));
+    const toSibling = (other: ObjectKey): Sibling => ({
+      key: other,
+      isVisible: other.namespace === '' || other.namespace === key.namespace,
+      // A claim or a database that a pod uses may still lack a backup.
+      isUsed: () =>
+        byId({ ...reference, id: keyId(other) }).length > 0 || (role === 'secret' && isUsed(other, context)),
+    });
+    const siblings: Absence['siblings'] = (accepts, shortlist) => {
+      const candidates = shortlist ? declared.named(shortlist(declared.names)) : declared.all;
+      return candidates.filter(({ name }) => accepts(name)).map(toSibling);
+    };
     const formerClasses = base && role === 'snapshotClass' ? peersOf(reference) : [];
     return {
       key,
-      siblings: (accepts) => siblings.filter((one) => accepts(one.key.name)),
-      namesakes: () => siblings.filter((one) => one.key.name === key.name),
+      siblings,
+      namesakes: () => declared.named([key.name]).map(toSibling),
       replacesDeclared,
-      isKindDeclared: siblings.length > 0,
+      isKindDeclared: declared.all.length > 0,
       userName: via[0]?.name ?? '',
       purpose: role === 'source' ? 'source' : 'storage',
       classesInUse: formerClasses.flatMap((one) => one.key?.name ?? []),

@@ -9,7 +9,8 @@ import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
+import { memoized } from '#core/object/memoized.ts';
+import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { absentSources, placeOf, undeclaredData } from './absent-sources.ts';
 import { type BackupSchedule, type Coverage, isCertainBackup } from './coverage.ts';
 import { type DataStore, declaredDataStores } from './data.ts';
@@ -50,6 +51,13 @@ function withData(data: readonly DataStore[], more: readonly DataStore[]): reado
 
 type StateOfSource = (id: string) => BackupReference['state'];
 
+const keysByList = new WeakMap<readonly KubeObject[], readonly ObjectKey[]>();
+
+/** The references that share a list also share its index. */
+function sharedKeys(objects: readonly KubeObject[]): readonly ObjectKey[] {
+  return memoized(keysByList, objects, () => objects.map(keyOf));
+}
+
 /** Returns the references of a schedule, with one for each source that it names. */
 function withSources(
   { key: schedule, links, references }: ResolvedSchedule,
@@ -60,7 +68,7 @@ function withSources(
     const id = keyId(key);
     const state = stateOf(id);
     const { via = [schedule], path = [] } = references.find((one) => one.id === id) ?? {};
-    const others = state === 'absent' ? (declared(key) ?? []).map(keyOf) : [];
+    const others = state === 'absent' ? sharedKeys(declared(key) ?? []) : [];
     const what = `its ${key.kind} ${key.name}`;
     return { role: 'source', id, what, key, state, via, path, absence: 'evidence', others };
   };

@@ -102,7 +102,9 @@ const ENOUGH_ACCOUNTS = 2;
 
 /** Whether one name is the other with more words, as `wiki-config` is `wiki`. */
 function differsByWords(a: string, b: string): boolean {
-  return a !== b && (`-${a}-`.includes(`-${b}-`) || `-${b}-`.includes(`-${a}-`));
+  const [longer, shorter] = a.length > b.length ? [a, b] : [b, a];
+  // Few names pass the first search, which builds no string.
+  return a !== b && longer.includes(shorter) && `-${longer}-`.includes(`-${shorter}-`);
 }
 
 /** Whether the declared name has at least half of the words of the wanted one. */

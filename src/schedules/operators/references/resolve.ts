@@ -10,6 +10,7 @@ import {
   mayEqual,
 } from '#core/kind/backup-rules.ts';
 import { keyId, keyIn, keyOf, keyText } from '#core/object/key.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { FieldPath, Json, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { memberAt, textMember } from '#core/object/value-at.ts';
 import { readLabelSelector } from '#kubernetes/api/label-selector.ts';
@@ -214,6 +215,9 @@ function describe(
   return { ...common, id, what, absence: (!mayBeInValues && rule.absence) || 'removal' };
 }
 
+/** Thousands of references can have the same `others`, so they share one list. */
+const othersByProviders = new WeakMap<object, Map<ReferenceRule, readonly ObjectKey[]>>();
+
 function resolve(rule: ReferenceRule, wanted: Wanted, context: Context): readonly BackupReference[] {
   const { fields, or = [] } = rule;
   const { inventory, holder } = context;
@@ -226,7 +230,8 @@ function resolve(rule: ReferenceRule, wanted: Wanted, context: Context): readonl
   const [first] = found;
   if (first === undefined) {
     const isKnown = !lists.includes(undefined) && !isUncertain(common.id);
-    const others = lists.flatMap((list = []) => list.map((one) => one.key));
+    const byRule = memoized(othersByProviders, lists[0] ?? inventory, () => new Map());
+    const others = memoized(byRule, rule, () => lists.flatMap((list = []) => list.map((one) => one.key)));
     return [{ ...common, state: isKnown ? 'absent' : 'unknown', others }];
   }
   const usable = found.filter((one) => usability(rule, one, context).obstacle === undefined);
