@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { EVENT, type ResourceType } from '#core/object/resource.ts';
+import { POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import { CLUSTER_REPOSITORY } from '#schedules/snapshot-schedule/resources.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import type { FakeApiServerOptions } from '#test/fakes/api-server/options.ts';
@@ -233,7 +234,7 @@ describe('a namespace without schedules', () => {
 });
 
 test('run of a kind that the cluster does not serve names the missing CRD', async ({ onTestFinished }) => {
-  const server = await fakeApiServer({ kinds: [EVENT] });
+  const server = await fakeApiServer({ kinds: [...ALL_TYPES.filter((type) => type !== POLICY), EVENT] });
   onTestFinished(() => server.close());
   const { stderr } = await run(server.url, ['run', 'etcddefragpolicy/tidy']);
   expect(stderr).toContain('was found; the cluster lacks its CRD');
