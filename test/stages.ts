@@ -18,6 +18,16 @@ const NOT_FAST = files('{cluster,system/browser,system/pull-request}/**/*').unio
   new Set(ALL.filter((file) => file.endsWith('.slow.test.ts'))),
 );
 
+/** These take seconds each, to sweep over inputs or whole commands. Tables in `npm test` have their rules. */
+const SWEEPS = files(
+  'backups/data-loss/wiped-year',
+  'backups/driver/{waiting-commands,job/pod-surroundings}',
+  'health/status/recordings',
+  'review/coverage/references',
+  'schedules/poison',
+  'system/calendars/edits',
+);
+
 /** `npm test`: the rules, the scenarios, and each of the three uses through the command line. */
 export const QUICK = files(
   '{core,backups,health,schedules,source}/**/*',
@@ -29,7 +39,7 @@ export const QUICK = files(
   'system/properties/{counterexamples,snapshot-counterexamples}',
   'system/{calendars,scenarios}/*',
   'system/three-uses',
-).difference(NOT_FAST);
+).difference(NOT_FAST.union(SWEEPS));
 
 /** The other tests that need only Node. */
 export const FAST = new Set(ALL).difference(NOT_FAST).difference(QUICK);
