@@ -21,7 +21,7 @@ const NOT_FAST = files('{cluster,system/browser,system/pull-request}/**/*').unio
 /** These take seconds each, to sweep over inputs or whole commands. Tables in `npm test` have their rules. */
 const SWEEPS = files(
   'backups/data-loss/wiped-year',
-  'backups/driver/{waiting-commands,job/pod-surroundings}',
+  'backups/driver/job/pod-surroundings',
   'health/status/recordings',
   'review/coverage/references',
   'schedules/poison',
