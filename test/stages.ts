@@ -34,7 +34,7 @@ export const QUICK = files(
   'kubernetes/{api,pods}/*',
   'review/{coverage,diff}/**/*',
   'app/{apply,backup-files,import,manual}/*',
-  'app/tick/{follow-up,groups,lease,orders,plan-anchor,run-tick,saved-plan,shard}',
+  'app/tick/{clock-check,follow-up,groups,lease,orders,plan-anchor,run-tick,saved-plan,shard}',
   'app/{history/wrong-clock,query/backup-verdicts,query/explain-retention}',
   'system/properties/{counterexamples,snapshot-counterexamples}',
   'system/{calendars,scenarios}/*',

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { applyChangeSet } from '#app/apply/apply.ts';
 import { isUnrecorded } from '#core/kind/unrecorded.ts';
+import { CRON_ANNOTATION, NEXT_SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { keyOf } from '#core/object/key.ts';
 import { POLICY_LABEL } from '#schedules/etcd-defrag-policy/resources.ts';
 import { mergePatched } from '#test/fakes/api-server/update.ts';
@@ -190,4 +191,36 @@ test('a Job that did not get its controller is not listed as active until a late
   expect(statusOf(store, 'rotate')).toEqual({ lastScheduleTime: isoText(SLOT) });
   await tick(store);
   expect(statusOf(store, 'rotate')).toEqual(RECORDED);
+});
+
+const CONFLICT = { kind: 'conflict', message: 'changed' };
+
+test.each([
+  [3, true],
+  [4, false],
+])('after %i conflicts, the status lists the new Job as active: %s', async (count, expected) => {
+  const store = handedOver(KEEPS_HISTORY);
+  for (let index = 0; index < count; index++) store.failWrite(STATUS + index, CONFLICT);
+  await tick(store);
+  expect(statusOf(store, 'rotate').lastScheduleTime).toBe(isoText(SLOT));
+  expect('active' in statusOf(store, 'rotate')).toBe(expected);
+});
+
+test('a failed create and a conflict on the status leave the slot due', async () => {
+  const store = storeOf([scheduleFiredAnHourAgo(POLICY)]);
+  store.failWrite(1, TIMEOUT);
+  store.failWrite(2, CONFLICT);
+  await tick(store);
+  expect(statusOf(store, 'defrag').lastScheduleTime).toBe(isoText(SLOT - HOUR));
+});
+
+test.each([
+  ['succeeds', isoText(SLOT + HOUR)],
+  ['fails', isoText(SLOT)],
+])('if the status write %s, a calendar records the next slot %s', async (result, expected) => {
+  const store = handedOver(KEEPS_HISTORY);
+  edit(store, { metadata: { annotations: { [CRON_ANNOTATION]: '0 * * * *' } } });
+  if (result === 'fails') store.failWrite(STATUS, TIMEOUT);
+  await tick(store);
+  expect(found(store, 'rotate').metadata.annotations[NEXT_SLOT_ANNOTATION]).toBe(expected);
 });

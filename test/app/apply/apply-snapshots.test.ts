@@ -257,3 +257,25 @@ describe('Snapshot retention', () => {
     expect(reconciliation.changeSet.diagnostics.map(({ code }) => code)).toContain('BudgetExhausted');
   });
 });
+
+test.each([
+  [
+    'two Snapshots with Jobs',
+    ['Job', 'Snapshot', 'Job', 'Snapshot'],
+    [mover(BEFORE.metadata.name), running('older', '2026-06-08T03:00:00Z'), mover('older')],
+  ],
+  [
+    'a Snapshot whose Job is terminating',
+    ['Snapshot'],
+    [mergePatched(mover(BEFORE.metadata.name), TERMINATING)],
+  ],
+])('replacing %s deletes %j', async (_title, expected, others) => {
+  const store = storeOf([...REPLACING, BEFORE, ...others]);
+  await applyTick(store);
+  expect(
+    store
+      .writes()
+      .filter(({ verb }) => verb === 'delete')
+      .map(({ key }) => key.kind),
+  ).toEqual(expected);
+});

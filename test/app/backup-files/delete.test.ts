@@ -223,6 +223,21 @@ test.each([
   ['a restore of another Backup', (s) => s.restore(1, 'Running')],
   ['a uid in the file name', (s) => s.setArtifact('vault/shop/a.0123abcd.dump')],
   ['the same checksum in the storage', (s) => s.setArtifact('vault/shop/a.dump', 'sha256:abc')],
+  [
+    'another checksum and no dump',
+    (s) => {
+      s.setArtifact('vault/shop/a.dump', 'sha256:def');
+      s.files.delete('a.dump');
+    },
+  ],
+  [
+    'another checksum for a file with a uid',
+    (s) => {
+      s.setArtifact('vault/shop/a.0123abcd.dump', 'sha256:def');
+      s.files = new Set(['a.0123abcd.dump', 'a.0123abcd.dump.sha256']);
+    },
+  ],
+  ['an object that disappears at its removal', (s) => s.store.beforeWrite(2, () => s.remove('a'))],
   ['no files', (s) => s.files.clear()],
   [
     'a test request during an earlier deletion',
@@ -379,4 +394,10 @@ test('with a source and a name that is already gone, delete warns and removes th
   const { notices } = await site.delete(['backup/a', 'backup/x'], { source: '/mnt' });
   expect(JSON.stringify(notices)).toContain('has no Backup named x');
   expect(site.left).toBe('b c');
+});
+
+test("a warning about another Plan's last good Backup does not cover one that becomes the last after the preview", async () => {
+  const site = siteWith((s) => s.patch('b', 'spec', { planRef: { name: 'weekly' } }));
+  await site.delete(['backup/a', 'backup/b'], { meanwhile: (s) => s.annotate('c', LOST) });
+  expect(site.left).toBe('a c');
 });

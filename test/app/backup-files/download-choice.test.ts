@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { chooseOfPlan } from '#app/backup-files/download-choice.ts';
-import { Series } from '#test/backups/support/series.ts';
+import { PASSED, Series } from '#test/backups/support/series.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 
 async function chosenDay(series, objects) {
@@ -21,4 +21,9 @@ test('for a deleted Plan whose application had changed, download chooses the new
   const series = new Series().nights(2);
   series.backups[0].spec.applicationRef = { apiGroup: 'apps', kind: 'StatefulSet', name: 'old' };
   expect(await chosenDay(series, series.backups)).toBe('2');
+});
+
+test('download does not choose a Backup that was taken after a restore had failed halfway', async () => {
+  const series = new Series().nights(1, PASSED).restore(0, 'Failed').nights(1);
+  expect(await chosenDay(series, series.objects)).toBe('1');
 });

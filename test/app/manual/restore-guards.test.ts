@@ -69,6 +69,21 @@ test.each([
   ],
   ['--all -A', 'no Plan was found', (store) => store.remove(keyOf(plan))],
   ['--lost -A backup/old', 'has no Plan', patched(plan, { spec: { applicationRef: { name: 'new' } } })],
+  [
+    'backup/old -n shop',
+    'does not record its application',
+    patched(backup, { spec: { applicationRef: null } }),
+  ],
+  [
+    'backup/old -n shop',
+    'The Plan now names',
+    patched(plan, { metadata: { annotations: { 'minutehand.dev/parameter.databases': 'crm' } } }),
+  ],
+  [
+    'backup/old -n shop --parameter database=orders',
+    'only the Job driver',
+    patched(backup, { spec: { strategyRef: { apiGroup: 'velero.io' } } }),
+  ],
   ['plan/db', 'staging', patched(plan, { metadata: { namespace: 'staging' } })],
   ['backup/old', 'staging', patched(backup, { metadata: { namespace: 'staging' } })],
   ['backup/old -n shop', 'only a Backup that is Ready', patched(backup, { status: { phase: 'Failed' } })],
@@ -149,6 +164,23 @@ test.each([
     'goes on',
     lost().undo(LARGER).rebuild().own(),
   ],
+  ['a final Backup whose restore has failed', 'asks', withFinal(lost().restore(0)).restore(1, 'Failed')],
+  ['a final Backup that was restored', 'skips', withFinal(lost().restore(0)).restore(1)],
+  [
+    'a final Backup from before the restore that was imported after it',
+    'asks',
+    lost().manual({}, 'final').restore(0).importNewest(),
+  ],
+  [
+    'a final Backup whose own time is accepted',
+    'skips',
+    lost().restore(0).manual({}, 'final').accept().importNewest(),
+  ],
+  [
+    'a collapse in the old cluster that was restored as it was',
+    'skips',
+    lost().nights(1, { size: 10_000 }).rebuild().restore(1),
+  ],
   ['a final Backup after a restore', 'asks', withFinal(lost().restore(0))],
   ['a final Backup that is being restored', 'skips', withFinal(lost().restore(0)).restore(1, 'Running')],
   ['a final Backup that is accepted now', 'skips', withFinal(lost().restore(0)).accept()],
@@ -188,4 +220,37 @@ test.each([
 test("restore --lost judges a Plan by its own Backups, and not by a namesake's in another namespace", async () => {
   const before = (store) => new Series({}, { namespace: 'books' }).nights(1).objects.forEach(store.put);
   expect(await run('restore --lost -A', { before })).toMatchObject({ hasFailed: false, created: 1 });
+});
+
+test.each([
+  ['the old Backup despite a larger undo Backup', 0, lost().undo(LARGER)],
+  [
+    'one of two Backups that were imported after a restore',
+    1,
+    withFinal(lost().restore(0)).manual().importNewest(),
+  ],
+])('restore --lost goes on with %s only if the user names it', (_title, index, series) => {
+  const decision = (isNamed) =>
+    decideLost(series.plan, { backup: restorePointOf(series.backups[index]), isNamed }, series.input, {});
+  expect([decision(true), decision(false)]).toEqual([{}, { doubt: expect.anything() }]);
+});
+
+test.each([
+  ['its BackupJob is forbidden', 'was not created', undefined],
+  ['its Backup is missing', 'no Ready Backup', { phase: 'Succeeded' }],
+])('an undo Backup stops the restore if %s, and says: %s', async (_title, message, status) => {
+  function before(store) {
+    const { create } = store;
+    store.create = async (type, object) => {
+      if (status === undefined) return { ok: false, failure: { kind: 'forbidden', message: 'no' } };
+      const result = await create(type, object);
+      store.edit(keyOf(object), (one) => ({ ...one, status }));
+      return result;
+    };
+  }
+  expect(await run('restore plan/db -n shop --backup-first', { before })).toEqual({
+    hasFailed: true,
+    stderr: expect.stringContaining(message),
+    created: status ? 1 : 0,
+  });
 });

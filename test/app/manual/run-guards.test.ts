@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
+import { Series } from '#test/backups/support/series.ts';
 import { mergePatched } from '#test/fakes/api-server/update.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { memberObjects } from '#test/support/group-members.ts';
@@ -41,11 +42,19 @@ const duringFirstRun = (patch) => ({ prepare: (store) => store.beforeWrite(1, ()
 const TERMINATING = { prepare: edit({ metadata: { deletionTimestamp: NOW } }) };
 const ONE_GROUP = { a: { group: 'db' }, b: { group: 'db' } };
 const BUSY_GROUP = { a: { group: 'db' }, b: { group: 'db', run: { at: '03:00' } } };
+const RESTORING = {
+  a: { plan: true },
+  prepare: (store) => new Series().nights(1).restore(0, 'Running').objects.forEach(store.put),
+};
 const EARLIER_RUN = { a: { run: { at: '01:00' } } };
 
 test.concurrent.each([
   ['run cj/a', 'a terminating schedule', 0, 'being deleted', TERMINATING],
   ['run cj/a', 'a busy group', 0, 'concurrency group', BUSY_GROUP],
+  ['run plan/a', 'a running restore', 0, 'is not finished', RESTORING],
+  ['backfill plan/a --from 2027-03-02T02:00:00Z', 'a running restore', 0, 'is not finished', RESTORING],
+  ['backfill cj/a --from 2027-03-01T17:00:00Z', '11 slots', 10, 'To continue', {}],
+  ['backfill cj/a --from 2026-08-05T19:00:00Z', '5001 slots', 0, 'more than 5000 slots', {}],
   ['run cj/a cj/b', 'one group', 0, 'concurrency group', ONE_GROUP],
   [
     'backfill plan/a --from 2027-03-02T02:00:00Z --config config.yaml',
@@ -86,6 +95,7 @@ test.concurrent.each([
 });
 
 test.concurrent.each([
+  ['backfill plan/a --from 2027-03-02T02:00:00Z --despite-running', 'a running restore', 2, RESTORING],
   ['run cj/a cj/a', 'no group', 1, {}],
   ['run cj/a cj/b', 'two groups', 2, { a: { group: 'db' }, b: { group: 'files' } }],
   ['run cj/a cj/b --despite-running', 'one group', 2, ONE_GROUP],

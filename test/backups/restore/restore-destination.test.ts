@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { PARAMETER_PREFIX } from '#backups/api/resources.ts';
-import { plannedDestination, restoreDestination } from '#backups/restore/restore-destination.ts';
+import { isSameFile, plannedDestination, restoreDestination } from '#backups/restore/restore-destination.ts';
 
 const prefixed = (prefix: string, values: object) =>
   Object.fromEntries(Object.entries(values).map(([key, value]) => [prefix + key, value]));
@@ -41,6 +41,8 @@ test.each([
   [{ databases: 'shop' }, {}, true],
   [{ databases: 'crm' }, {}, true],
   [{ databases: 'crm' }, { database: '*' }, false],
+  [{ databases: 'crm' }, { into: 'copy' }, false],
+  [{ databases: 'crm', format: 'redis' }, {}, false],
   [{ databases: 'crm' }, { database: 'shop' }, false],
 ])(
   'a Backup of shop and wiki with the Plan %j and the overrides %j has a conflict: %s',
@@ -51,3 +53,23 @@ test.each([
     );
   },
 );
+
+test.each([
+  [{ path: '/visits.db' }, true],
+  [{ path: 'copy.db' }, false],
+  [{ dataClaim: 'new' }, false],
+])('a restore of visits.db with %j writes to the same file: %s', (overrides, expected) => {
+  expect(isSameFile(FILE, { ...FILE, ...overrides })).toBe(expected);
+});
+
+test.each([
+  ['a Backup without a recorded claim', { format: 'sqlite' }, planWith(FILE)],
+  ['an unchanged selection of databases', { format: 'mariadb', databases: 'sh*' }, planWith({})],
+  [
+    'a Plan that has moved to another application',
+    FILE,
+    { ...planWith({ path: 'recipes.db' }), spec: { applicationRef: { name: 'new' } } },
+  ],
+])('%s has no conflict', (_title, recorded, plan) => {
+  expect(plannedDestination(backupWith(recorded, ['shop']), plan, {}, false).conflict).toBeUndefined();
+});

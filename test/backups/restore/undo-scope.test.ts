@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { PARAMETER_PREFIX } from '#backups/api/resources.ts';
 import { restorePointOf } from '#backups/restore/restore-point.ts';
 import { undoScope } from '#backups/restore/undo-scope.ts';
 import { Series } from '#test/backups/support/series.ts';
@@ -49,3 +50,23 @@ test.each([
     expect(undoScope(backup('postgres', 'a pr_2'), restorePointOf(undo), {}).excluded).toEqual(excluded);
   },
 );
+
+test.each(['databases', 'excludeDatabases'])(
+  'an undo Backup that the parameter %s limits to b lacks the overwritten database a',
+  (name) => {
+    const undo = backup('postgres', 'b');
+    undo.object.spec.driverMetadata = { [PARAMETER_PREFIX + name]: name === 'databases' ? 'b' : 'a' };
+    expect(undoScope(backup('postgres', 'a'), undo, {}).lacking).toEqual(['a']);
+  },
+);
+
+test('an undo Backup with a shortened list of databases restores only the overwritten one', () => {
+  const undo = { ...backup('postgres', 'a'), contents: { databases: ['a'], truncated: ['databases'] } };
+  expect(undoScope(backup('postgres', 'a'), undo, {}).restores).toEqual([{ database: 'a' }]);
+});
+
+test('a MariaDB restore of a onto a server that has only b is not undone by restoring b', () => {
+  const source = backup('command', 'a');
+  source.object.spec.driverMetadata = { [`${PARAMETER_PREFIX}format`]: 'mariadb' };
+  expect(undoScope(source, backup('command', 'b'), {})).toMatchObject({ restores: [], lacking: ['a'] });
+});

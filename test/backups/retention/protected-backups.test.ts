@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { restorePointOf } from '#backups/restore/restore-point.ts';
-import { backupsInUse, replacementsOf } from '#backups/retention/protected-backups.ts';
+import { backupsInUse, isPinnedBackup, replacementsOf } from '#backups/retention/protected-backups.ts';
 import { backupJob, inputOf, restoreJob } from '#test/backups/driver/support/given.ts';
 import { AT, FAILED, LOST, PASSED, Series } from '#test/backups/support/series.ts';
 
@@ -53,4 +53,17 @@ test.each([
   ],
 ])('%s uses the Backups %j', (_title, names, order) => {
   expect([...backupsInUse(inputOf({ objects: [order] }).referents, 'shop')]).toEqual(names);
+});
+
+test.each([
+  ['minutehand.dev/pinned', 'yes', true],
+  ['minutehand.dev/pinned', 'false', false],
+  ['minutehand.dev/keep', 'true', true],
+  ['minutehand.dev/pin', 'true', true],
+  ['minutehand.dev/pnned', 'true', true],
+  ['minutehand.io/pinned', 'true', true],
+  ['example.org/pinned', 'true', false],
+])('the annotation or label %s: %s pins a Backup: %s', (key, value, expected) => {
+  for (const part of ['annotations', 'labels'])
+    expect(isPinnedBackup({ metadata: { [part]: { [key]: value } } })).toBe(expected);
 });

@@ -137,6 +137,32 @@ describe('the self-check of SnapshotSchedule changes', () => {
       () => deletes('Snapshot', (one) => (one.reason === 'Replaced' ? [] : one)),
       /a workload without its run/,
     ],
+    [
+      'deleting a mover Job with another resourceVersion',
+      () =>
+        deletes('Job', (one) => ({ ...one, precondition: { ...one.precondition, resourceVersion: '1' } })),
+      /the wrong resourceVersion/,
+    ],
+    [
+      'deleting a mover Job before another Snapshot',
+      () => deletes('Snapshot', (one) => ({ ...one, precondition: { ...one.precondition, uid: 'other' } })),
+      /a workload without its run/,
+    ],
+    [
+      'deleting a mover Job before a Snapshot that is not replaced',
+      () => deletes('Snapshot', (one) => ({ ...one, reason: 'HistoryLimit' })),
+      /a workload without its run/,
+    ],
+    [
+      'recording the next slot on a run',
+      () => annotates((one) => ({ ...one, annotations: { 'minutehand.dev/next-slot': 'none' } })),
+      /a next-slot record on another object/,
+    ],
+    [
+      'removing another annotation together with a deletion marker',
+      () => annotates((one) => ({ ...one, annotations: { [MARK]: null, 'x/y': null } })),
+      /other than removing a deletion marker/,
+    ],
     ['deleting a mover Job after its Snapshot', workloadAfterRun, /a workload without its run/],
     [
       'deleting a replaced run without a deletion marker',

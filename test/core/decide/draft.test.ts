@@ -48,6 +48,10 @@ describe('an incomplete list of runs', () => {
     ).toEqual({ 'team-a/nightly': 'fired 3', 'team-b/nightly': 'unreadable 0' });
   });
 
+  it('makes every schedule unreadable if the cluster does not serve its runs', () => {
+    expect(verdicts([policy('team-a')], { state: 'absent' })).toEqual({ 'team-a/nightly': 'unreadable 0' });
+  });
+
   it('makes every schedule unreadable if the whole list request failed', () => {
     expect(verdicts([policy('team-a')], { state: 'unreadable', reason: 'timeout' })).toEqual({
       'team-a/nightly': 'unreadable 0',

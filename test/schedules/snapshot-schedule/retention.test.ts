@@ -8,6 +8,7 @@ import { reconcile } from '#core/reconcile/reconcile.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { snapshotSchedule } from '#schedules/snapshot-schedule/index.ts';
 import { retention } from '#schedules/snapshot-schedule/retention.ts';
+import { mergePatched } from '#test/fakes/api-server/update.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { propertyOptions } from '#test/system/properties/support/effort.ts';
 import { read, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';
@@ -87,6 +88,27 @@ test.each([
   ['a newer Unchanged Snapshot', taken(1, 'unchanged'), 1],
   ['a newer Snapshot of another PVC', taken(1, 'restorable', 'b'), 1],
   ['a newer Snapshot in another repository', taken(1, 'restorable', 'a', 'offsite'), 1],
+  ['a newer Snapshot without data', taken(1, 'empty'), 1],
+  [
+    'a newer Snapshot that has failed',
+    mergePatched(taken(1, 'restorable'), { status: { phase: 'Failed' } }),
+    1,
+  ],
+  [
+    'a newer Snapshot that is terminating',
+    mergePatched(taken(1, 'restorable'), { metadata: { deletionTimestamp: formatInstant(NOW) } }),
+    1,
+  ],
+  [
+    'a newer Snapshot of another policy',
+    mergePatched(taken(1, 'restorable'), { spec: { policyRef: { name: 'files' } } }),
+    1,
+  ],
+  [
+    'a Snapshot of the same time',
+    mergePatched(taken(5, 'restorable'), { metadata: { name: 'twin', uid: 'twin' } }),
+    0,
+  ],
   ['an older Snapshot', taken(9, 'restorable'), 1],
   ['a newer Snapshot of the same source', taken(1, 'restorable'), 0],
 ])(

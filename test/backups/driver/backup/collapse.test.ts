@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { readyReasonOf } from '#backups/api/ready-reasons.ts';
 import { keyOf } from '#core/object/key.ts';
-import { instant } from '#core/time/instant.ts';
+import { formatInstant, instant } from '#core/time/instant.ts';
 import { BackupCluster, nameOf, statusField } from '#test/backups/driver/support/site.ts';
 import { watchSite } from '#test/backups/driver/support/watch-site.ts';
+import { TERMINATING } from '#test/backups/support/series.ts';
+import { mergePatched } from '#test/fakes/api-server/update.ts';
 
 type Obstacle = (site: BackupCluster) => () => void;
 
@@ -264,3 +266,23 @@ test.each([
   await site.tick();
   expect(site.all('Job')).toHaveLength(count);
 });
+
+test.each([
+  ['300 s before its deadline', 'Superseded', { spec: { activeDeadlineSeconds: 900 } }],
+  ['299 s before its deadline', 'JobCreated', { spec: { activeDeadlineSeconds: 899 } }],
+  ['terminating', 'JobCreated', { metadata: TERMINATING }],
+  ['about to fail', 'JobCreated', { status: { conditions: [{ type: 'FailureTarget', status: 'True' }] } }],
+  ['of a terminating BackupJob', 'JobCreated', {}, { metadata: TERMINATING }],
+])(
+  'behind a Job that has no pod and is %s, the next slot gets %s',
+  async (_title, reason, ofJob, ofOrder = {}) => {
+    const site = siteWith('1-59/10 * * * *');
+    await site.tick();
+    const status = { startTime: formatInstant(site.now) };
+    site.store.edit(keyOf(site.first('Job')), (old) => mergePatched({ ...old, status }, ofJob));
+    site.store.edit(keyOf(site.first('BackupJob')), (old) => mergePatched(old, ofOrder));
+    site.now = instant(site.now + 540);
+    await site.tick();
+    expect(reasons(site)[1]).toBe(reason);
+  },
+);

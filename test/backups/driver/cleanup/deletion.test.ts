@@ -168,3 +168,24 @@ test.each([
     expect(artifacts.includes('content')).toBe(expected);
   },
 );
+
+test.each([
+  [3599, 'deleting'],
+  [3600, 'waiting'],
+])('%i s after the delete command has marked a Backup, it is reported as %s', (age, state) => {
+  const site = new Site().nights(1, { 'manual-delete': AT }).setTime(AT);
+  site.now += age;
+  expect(site.plans()[0].state).toBe(state);
+});
+
+test('of four failed Jobs, only the oldest is removed before its retry', () => {
+  const site = new Site().nights(4, MARKED).nights(1);
+  for (const age of [1, 4, 2, 3]) site.job('Failed', { age });
+  expect(site.plans().map(({ steps }) => steps.flatMap(stepText).join())).toEqual([
+    '',
+    'remove Job',
+    '',
+    '',
+    '',
+  ]);
+});

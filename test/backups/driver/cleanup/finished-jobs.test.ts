@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { cleanupsFor } from '#backups/driver/cleanup/finished-jobs.ts';
 import { verificationOf } from '#backups/restore-test/verification.ts';
 import { keyOf } from '#core/object/key.ts';
 import { controllerOf } from '#core/object/owner.ts';
@@ -169,4 +170,12 @@ describe.each(['whole', 'needed'])('with the read mode %s', (reading) => {
     expect(counts(site)).toEqual([2, 2, 1002]);
     expect(site.all('Job').map(nameOf)).toContain('another');
   });
+});
+
+test.each([
+  [1, 100],
+  [50, 100],
+  [51, 102],
+])('with %i starting backups, a tick deletes up to %i Jobs of their namespace', (count, limit) => {
+  expect(cleanupsFor(Array(count).fill(backupJob()), []).get('shop')).toBe(limit);
 });

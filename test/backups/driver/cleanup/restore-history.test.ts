@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { planFinishedRestore } from '#backups/driver/cleanup/restore-history.ts';
 import { JOB_DRIVER } from '#backups/driver/index.ts';
-import { GROUP, inputOf } from '#test/backups/driver/support/given.ts';
+import { orderOf, RESTORE_ORDER } from '#backups/driver/order/order.ts';
+import { backup, GROUP, inputOf, restoreJob } from '#test/backups/driver/support/given.ts';
 import { Series, TERMINATING } from '#test/backups/support/series.ts';
 
 /** Returns the positions of the RestoreJobs that a tick deletes, with a history limit of 1. */
@@ -41,4 +43,14 @@ test.each([
   ['the older one has no record', { change: (s) => s.patch(s.restores[0], 'metadata', { annotations: {} }) }],
 ])('neither of two restores is deleted if %s', (_title, options) => {
   expect(pruned('Succeeded Succeeded', options)).toEqual([]);
+});
+
+test('a RestoreJob is recorded on its Backup before it is pruned, so that it cannot run again', () => {
+  const object = restoreJob({ phase: 'Succeeded' });
+  const input = inputOf({ objects: [object, backup()] });
+  const { steps } = planFinishedRestore(orderOf(RESTORE_ORDER, { object }, input), {}, true, input);
+  expect(steps.map(({ verb, change }) => `${verb} ${change.key.kind}`)).toEqual([
+    'annotate Backup',
+    'delete RestoreJob',
+  ]);
 });

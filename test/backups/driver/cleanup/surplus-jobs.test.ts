@@ -1,15 +1,19 @@
 import { expect, test } from 'vitest';
 import { planFinishedJobs } from '#backups/driver/cleanup/finished-jobs.ts';
+import { surplusJobs } from '#backups/driver/cleanup/surplus-jobs.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import {
   backup,
   backupJob,
+  batchJob,
   DRIVER_GROUP,
   GROUP,
   inputOf,
+  jobEnd,
   restoreJob,
 } from '#test/backups/driver/support/given.ts';
 import { TERMINATING } from '#test/backups/support/series.ts';
+import { at } from '#test/support/given-tick.ts';
 
 const NOW = inputOf({ objects: [] }).now;
 const [HOUR, DAY] = [3600, 86_400];
@@ -80,4 +84,14 @@ test.each([
   const input = { ...inputOf({ objects, unreadable }), live: { labelled } };
   const plans = planFinishedJobs(new Map([['shop', 2]]), input);
   expect(plans.map(({ source }) => Number(source.object.metadata.name))).toEqual(ages);
+});
+
+test.each([
+  [{ ephemeral: {} }, 1],
+  [{ emptyDir: {} }, 0],
+])('a Job that has just ended with the work volume %j gets %i deletes', (volume, count) => {
+  const spec = { template: { spec: { volumes: [{ name: 'work', ...volume }] } } };
+  expect(surplusJobs([{ ...batchJob(jobEnd('Complete')), spec }], at('2026-11-29T03:00:30Z'))).toHaveLength(
+    count,
+  );
 });

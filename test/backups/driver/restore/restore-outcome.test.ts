@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
+import { reportedOutcome } from '#backups/driver/restore/restore-attempts.ts';
 import { restoreOutcomeOf } from '#backups/restore/restore-outcome.ts';
 import { keyOf } from '#core/object/key.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
+import { batchJob, jobEnd } from '#test/backups/driver/support/given.ts';
 import { statusField } from '#test/backups/driver/support/site.ts';
 import { modeOf, SHIPPED, StorageCluster } from '#test/backups/driver/support/storage-site.ts';
 
@@ -160,3 +162,14 @@ test.each([
     }
   },
 );
+
+test.each([
+  [['unchanged', 'unchanged'], 'Failed', 'unchanged'],
+  [['unchanged', 'restored'], 'Failed', 'partly-changed'],
+  [['unchanged', 'restored'], 'Complete', 'restored'],
+])('containers that report %j in a %s Job give the outcome %s', (codes, end, expected) => {
+  const job = batchJob(jobEnd(end));
+  const containerStatuses = codes.flatMap((code) => ended(1, `outcome: ${code}`).containerStatuses);
+  const pod = { metadata: { ownerReferences: [controllerReference(job)] }, status: { containerStatuses } };
+  expect(reportedOutcome([pod], job)).toBe(expected);
+});

@@ -1,12 +1,20 @@
 /** Ticks on a cluster with too many Backups to list. They skip the minutes of the sweeps, unless a test asks for one. */
+
 import { expect, test } from 'vitest';
 import { ACTIVE_LABEL } from '#backups/api/annotations.ts';
+import { BACKUP } from '#backups/api/resources.ts';
+import { labelChanges } from '#backups/driver/stored/active-backups.ts';
+import { needsWork } from '#backups/driver/stored/backup-decisions.ts';
+import { groupBackups } from '#backups/driver/stored/backup-groups.ts';
 import { verificationOf } from '#backups/restore-test/verification.ts';
 import { storageStateOf } from '#backups/storage/artifact-state.ts';
+import { typeId } from '#core/model/observed.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { instant } from '#core/time/instant.ts';
+import { inputOf } from '#test/backups/driver/support/given.ts';
 import { BackupCluster, nameOf } from '#test/backups/driver/support/site.ts';
 import { StorageCluster } from '#test/backups/driver/support/storage-site.ts';
+import { AT, OTHER_DRIVER, Series, TERMINATING } from '#test/backups/support/series.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { FAULTS } from '#test/system/properties/support/crash-at-write.ts';
 
@@ -177,3 +185,40 @@ test.each(Object.keys(FAULTS))(
     }
   },
 );
+
+test.each([
+  ['is Ready', false, (s) => s.nights(1)],
+  ['is marked for deletion', true, (s) => s.nights(1, { deleting: AT })],
+  [
+    'is marked for deletion and of another driver',
+    false,
+    (s) => s.nights(1, { deleting: AT }).patchNewest('spec', OTHER_DRIVER),
+  ],
+  ['is being tested', true, (s) => s.nights(1, { 'verify-request': AT })],
+  [
+    'is being checked',
+    true,
+    (s) => s.nights(1, { 'storage-check': JSON.stringify({ requestedAt: AT, from: AT, to: AT }) }),
+  ],
+  ['is terminating', true, (s) => s.nights(1).patchNewest('metadata', TERMINATING)],
+  [
+    'has lost its status',
+    true,
+    (s) => s.nights(1, { artifact: '{}' }).patchNewest('status', { phase: undefined }),
+  ],
+])('a Backup that %s needs work: %s', (_title, expected, story) => {
+  expect(needsWork(story(new Series()).backups[0])).toBe(expected);
+});
+
+test.each([
+  ['has no task', true, {}],
+  ['is being deleted', false, { deleting: AT }],
+  ['is from the future', false, {}, { takenAt: '2028-01-01T00:00:00Z' }],
+])('beside the newest Backup, one that %s loses its label: %s', (_title, expected, fields, spec = {}) => {
+  const series = new Series().nights(1, fields).patchNewest('spec', spec).nights(1);
+  for (const one of series.backups) series.patch(one, 'metadata', { labels: { [ACTIVE_LABEL]: 'true' } });
+  const input = inputOf({ objects: series.objects, now: series.time });
+  input.observed.get(typeId(BACKUP)).isNearLimit = true;
+  const [group] = groupBackups(input);
+  expect(labelChanges(group, new Set(), input)).toEqual(expected ? [[series.backups[0], false]] : []);
+});
