@@ -19,7 +19,7 @@ function importing(modules: string): RegExp {
 
 const NETWORK = importing('http|https|http2|net|tls|dgram|dns|undici');
 const PROGRAMS = importing('child_process|cluster|worker_threads|execa');
-const EVALUATION = /\beval\(|new Function\(|from '(?:node:)?(?:vm|inspector|repl)'/;
+const EVALUATION = /\beval\(|new Function\(|(?:from |getBuiltinModule\()'(?:node:)?(?:vm|inspector|repl)'/;
 
 describe('the source files', () => {
   test('are found by the scan (more than 500)', () => expect(SOURCES.length).toBeGreaterThan(500));
@@ -39,8 +39,8 @@ describe('the source files', () => {
     expect(filesWith(/\bshell: true|\bexecSync\(/)).toEqual([]);
   });
 
-  test('never evaluate text as code', () => {
-    expect(filesWith(EVALUATION)).toEqual([]);
+  test('evaluate no text as code, except that the compile cache loads the bundle', () => {
+    expect(filesWith(EVALUATION)).toEqual(['src/compile-cache.ts']);
   });
 
   test('contain no requests for pod exec, attach, proxy or port forwarding', () => {
