@@ -18,14 +18,16 @@ const NOT_FAST = files('{cluster,system/browser,system/pull-request}/**/*').unio
   new Set(ALL.filter((file) => file.endsWith('.slow.test.ts'))),
 );
 
-/** These take seconds each, to sweep over inputs or whole commands. Tables in `npm test` have their rules. */
+/** These take seconds each, because they sweep over inputs, render output or run many commands. */
 const SWEEPS = files(
   'backups/data-loss/wiped-year',
-  'backups/driver/job/pod-surroundings',
+  'backups/driver/{loss-alerts,job/pod-surroundings,job/sqlite-mount,job/work-volume}',
+  'core/mask/mask',
+  'health/render/**/*',
   'health/status/recordings',
-  'review/coverage/references',
-  'schedules/poison',
-  'system/calendars/edits',
+  'review/coverage/{changes,recommended,references}',
+  'schedules/{forecast-only,poison}',
+  'system/calendars/{edits,health}',
 );
 
 /** `npm test`: the rules, the scenarios, and each of the three uses through the command line. */

@@ -3,6 +3,7 @@ import { DateTime } from 'luxon';
 import { describe, expect, test } from 'vitest';
 import { type GfsBucket, type GfsItem, type GfsRule, keepsNothing, keptByGfs } from '#core/run/gfs.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
+import { RANDOM_FACTOR } from '#test/support/test-length.ts';
 
 /** Returns items whose id is their end time. */
 function ended(...times: readonly string[]): readonly GfsItem[] {
@@ -223,6 +224,6 @@ test('GFS retention matches a luxon-based reference implementation on random inp
     fc.property(rules, lists, (rule, items) => {
       expect(shown(rule, items)).toEqual(expected(rule, items));
     }),
-    { seed: 20_260_610, numRuns: 1000 },
+    { seed: 20_260_610, numRuns: 300 * RANDOM_FACTOR },
   );
 });

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DIALECTS } from '#core/slot/dialect.ts';
 import { compileTiming } from '#core/slot/timing.ts';
+import { RANDOM_FACTOR } from '#test/support/test-length.ts';
 import type { DialectName } from './support/compiled.ts';
 import { compiled, problemOf } from './support/compiled.ts';
 
@@ -139,7 +140,7 @@ describe('an invalid cron expression', () => {
           }
         },
       ),
-      { numRuns: 4000 },
+      { numRuns: 400 * RANDOM_FACTOR },
     );
   });
 });
