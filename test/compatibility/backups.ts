@@ -11,7 +11,7 @@ export async function addPassphrase(site: Site, secrets: Secrets): Promise<void>
 }
 
 /** The values that `get backups` prints for each Backup, including the result of its restore test. */
-export async function backupFacts(site: Site): Promise<Facts> {
+export async function backupFacts(site: Pick<Site, 'minutehand'>): Promise<Facts> {
   const { backups } = JSON.parse(await site.minutehand('get backups -o json'));
   return Object.fromEntries(
     backups.map((one) => [

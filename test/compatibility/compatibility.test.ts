@@ -7,6 +7,7 @@ import { describe, expect, test } from 'vitest';
 import { diffFacts } from './diffs.ts';
 import { historyFacts } from './history.ts';
 import {
+  FIXTURES,
   helpFacts,
   jsonFacts,
   missingFacts,
@@ -50,6 +51,11 @@ test.each(RELEASES.map((one) => `${one}/names`))(
 );
 
 describeRecordings(RELEASES.slice(-1));
+
+test.each(Object.keys(FIXTURES))('%s of 0.1.0: reads the state directory and capture', async (name) => {
+  const fixture = released(name);
+  expect(missingFacts(fixture.stored, await storedFacts(run, fixture))).toEqual([]);
+});
 
 const WITH_CHANGES = RELEASES.filter((one) => released(`${one}/changes`));
 

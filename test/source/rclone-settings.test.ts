@@ -119,3 +119,17 @@ test.each([
   const { portForward } = await settingsFor(backend, secret, {});
   expect(portForward).toContain(`kubectl port-forward service/${target}, and set ${variables} in`);
 });
+
+test.each([{}, { KNOWN_HOSTS_FILE_CONTENT: '' }])(
+  'an SFTP Secret with the host key %j is an error',
+  async (key) => {
+    const secret = { HOST: SFTP.HOST, PASS: 'word', ...key };
+    await expect(settingsFor('sftp', secret, {})).rejects.toThrow('host key cannot be verified');
+  },
+);
+
+test.each(['SSH', 'PUBKEY_FILE'])("an SFTP Secret's %s is ignored, and a hint names it", async (option) => {
+  const { env, hints } = await settingsFor('sftp', { ...SFTP, PASS: 'word', [option]: '/local' }, {});
+  expect(env).not.toHaveProperty(`RCLONE_SFTP_${option}`);
+  expect(hints[0]).toContain(`RCLONE_SFTP_${option}`);
+});

@@ -151,3 +151,14 @@ describe('the port', () => {
     expect(address(application, services, { service: 'a' }).port).toBe(port);
   });
 });
+
+test.each([
+  [[6543], 6543],
+  [[9187, 5432], 5432],
+  [[9187, 6543], undefined],
+  [[], undefined],
+])('an application that is a Service with the ports %j has the port %s', (numbers, port) => {
+  const ports = numbers.map((one) => ({ port: one }));
+  const hosted = service('orders', {}, { type: 'ExternalName', ports });
+  expect(address(hosted, [hosted, service('other')])).toEqual({ service: 'orders', port });
+});

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { capacityOf } from '#backups/database/capacity.ts';
+import { resolveTarget } from '#backups/database/target.ts';
 
 const GI = 2 ** 30;
 const request = (storage) => ({ resources: { requests: { storage } } });
@@ -53,4 +54,23 @@ test.each([
   ["a client's Deployment", {}, deployment('/uploads')],
 ])('%s has the capacity %j', (_, expected, application) => {
   expect(capacityOf(application, CLAIMS)).toEqual(expected);
+});
+
+const limited = (image, memory) => ({ image, resources: { limits: { memory } } });
+const withContainers = (...containers) => workload('StatefulSet', {}, {}, { containers });
+
+test.each([
+  ['a server with a memory limit', { MemoryBytes: GI }, withContainers(limited('redis:8', '1Gi'))],
+  [
+    'a server whose exporter has the only memory limit',
+    { MemoryBytes: null },
+    withContainers(limited('redis-exporter:1', '1Gi'), { image: 'redis:8' }),
+  ],
+  [
+    'a Cluster with a WAL volume',
+    { CapacityBytes: 2 * GI, LogCapacityBytes: GI },
+    cluster({ storage: { size: '2Gi' }, walStorage: { size: '1Gi' } }),
+  ],
+])('for %s, a template gets %j', (_, expected, application) => {
+  expect(resolveTarget({ application, parameters: {}, strategyName: 'own' })).toMatchObject(expected);
 });

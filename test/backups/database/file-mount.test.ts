@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { fileMountOf } from '#backups/database/file-mount.ts';
+import { resolveTarget } from '#backups/database/target.ts';
 
 const volumes = [{ name: 'files', persistentVolumeClaim: { claimName: 'data' } }];
 const mounting = (...mounts: object[]) => ({
@@ -51,4 +52,15 @@ test.each([
 
 test('an application without a pod template has no known mount', () => {
   expect(fileMountOf({ ...workload({}), spec: {} }, { dataClaim: 'data', path: 'wiki.db' })).toBeUndefined();
+});
+
+test.each([
+  ['db/wiki.db', true],
+  ['db', false],
+])('with the subPath %s, Target.MountsOnlyFile is %s', (subPath, expected) => {
+  const application = workload({ containers: [mounting({ subPath })] });
+  const parameters = { dataClaim: 'data', path: 'db/wiki.db' };
+  expect(resolveTarget({ application, parameters, strategyName: 'command-s3' }).MountsOnlyFile).toBe(
+    expected,
+  );
 });

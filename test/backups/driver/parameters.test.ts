@@ -131,3 +131,11 @@ test.each([`run restorejob --backup ${BACKUP}`, `verify backup/${BACKUP}`])(
     expect((await run('plan -o json')).stdout).toContain('"image": "new"');
   },
 );
+
+test.each([
+  ['65', '1089Mi'],
+  ['1GB', '1Gi'],
+])("with the Plan's indexMemoryMB %s, a restore test has the memory limit %s", async (value, limit) => {
+  const site = await new StorageCluster({ verify: 'each', 'parameter.indexMemoryMB': value }).backUp();
+  expect(containersOf(lastJob(site, 'verify')).at(-1).resources.limits.memory).toBe(limit);
+});

@@ -158,3 +158,25 @@ test.each<[string, unknown, string]>([
 ])('readPlan classifies %s', (_what, value, state) => {
   expect(parseSavedPlan(value).state).toBe(state);
 });
+
+const RECORD = { verb: 'annotate', reason: 'Recorded' };
+const statusWrite = (...fields: string[]) => ({
+  verb: 'status',
+  body: { status: Object.fromEntries(fields.map((field) => [field, 1])) },
+  diff: fields.map((field) => ({ path: `/status/${field}` })),
+});
+
+test.each([
+  ['the record of a run', [CREATE], [CREATE, RECORD]],
+  ['the artifact annotation', [annotated({})], [annotated({ 'minutehand.dev/artifact': '{}' })]],
+  ['the spec hash', [annotated({})], [annotated({ 'minutehand.dev/spec-hash': 'a' })]],
+  ['a status write with only results', [CREATE], [CREATE, statusWrite('lastSuccessfulTime')]],
+  [
+    'the results in a status write',
+    [statusWrite('active')],
+    [statusWrite('active', 'lastFailureTime', 'consecutiveFailures')],
+  ],
+])("an earlier release's plan that lacks %s has no difference", (_, saved, current) => {
+  const planOf = (changes: JsonObject[]) => document([schedule('a', { changes })]);
+  expect(planDifferences(planOf(saved), planOf(current))).toEqual([]);
+});

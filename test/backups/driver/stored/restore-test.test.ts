@@ -5,6 +5,7 @@ import { formatInstant, instant } from '#core/time/instant.ts';
 import { expositionText } from '#health/render/metrics/exposition.ts';
 import { tickMetrics } from '#health/render/metrics/tick-metrics.ts';
 import { BackupCluster, nameOf } from '#test/backups/driver/support/site.ts';
+import { modeOf, StorageCluster } from '#test/backups/driver/support/storage-site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 
 const results = (site: BackupCluster) =>
@@ -118,4 +119,25 @@ test.each([
   const site = await new BackupCluster({ verify: 'each' }).days(1, failing);
   const text = expositionText(tickMetrics({ exitCode: 0, durations: {}, health: [await site.health()] }, 0));
   expect(text.replace(/\{.*\}/g, '').match(/(?<=^minutehand_health_verification_).*/gm)).toEqual(expected);
+});
+
+test('a restore test that passes with a warning records it, and leaves the Plan healthy', async () => {
+  const warning = 'The test skipped the extensions set_user.';
+  class WithWarning extends StorageCluster {
+    async runPod(job) {
+      if (modeOf(job) !== 'verify') return super.runPod(job);
+      return [{ name: 'verify', exitCode: 0, message: `warning: ${warning}` }];
+    }
+  }
+  const site = new WithWarning({ verify: 'each' });
+  const plan = site.first('Plan');
+  site.put({ ...plan, spec: { ...plan.spec, schedule: { cron: '0 0 * * *' } } });
+  site.nextDay();
+  await site.work();
+  expect(verificationOf(site.first('Backup')).verification).toMatchObject({
+    result: 'Passed',
+    message: warning,
+  });
+  const health = await site.health();
+  expect(health.state, health.reason).toBe('healthy');
 });

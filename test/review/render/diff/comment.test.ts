@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { TOTAL_NAMES } from '#review/diff/diff.ts';
+import { diffMarkdown } from '#review/render/diff/diff-markdown.ts';
 import { claim, cronJob as declaredJob, manifest, release } from '#test/review/coverage/objects.ts';
 import { cronJob, list } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -188,4 +190,26 @@ test('the diff comment shows a claim that two clusters lose once, without their 
   expect(stdout.match(/\*\*Deleted data\*\* `.*?`/g)).toEqual([
     '**Deleted data** `PVC shop/data in prod and test`',
   ]);
+});
+
+test('the diff comment names the commit that acknowledges a finding', () => {
+  const key = { group: 'batch', kind: 'CronJob', namespace: 'shop', name: 'a' };
+  const diff = {
+    now: 0,
+    until: 86_400,
+    basis: 'recorded',
+    base: 'git:main',
+    head: 'deploy',
+    totals: Object.fromEntries(TOTAL_NAMES.map((name) => [name, 0])),
+    days: [],
+    peaks: [],
+    schedules: [],
+    referents: [],
+    unresolved: [],
+    broken: [{ code: 'InvalidCron', severity: 'error', object: key, what: 'the schedule is empty' }],
+    accepted: [{ guard: { name: 'invalid' }, schedules: [key], commit: 'abc1234' }],
+  };
+  expect(diffMarkdown(diff, [], { id: 'default' }).body).toContain(
+    '- **Acknowledged** in commit abc1234: invalid: CronJob `shop/a`',
+  );
 });
