@@ -11,9 +11,13 @@ const LONG = [
   /\/(?:pull-request|image|install|three-uses|year)\.(?:slow\.)?test\.ts$/,
 ];
 
+/** The same for the tests that need only Node. */
+const LONG_AMONG_FAST = [/\/(?:scenarios|compatibility|cases|wiped-year|waiting-commands)\.test\.ts$/];
+
 function rank({ moduleId, project }: TestSpecification): number {
-  const index = LONG.findIndex((pattern) => pattern.test(moduleId));
-  return !['quick', 'fast'].includes(project.name) && index >= 0 ? index : LONG.length;
+  const patterns = ['quick', 'fast'].includes(project.name) ? LONG_AMONG_FAST : LONG;
+  const index = patterns.findIndex((pattern) => pattern.test(moduleId));
+  return index >= 0 ? index : LONG.length;
 }
 
 /** Without recorded times, vitest starts the largest files first. A long file that starts last leaves a core idle. */
