@@ -39,6 +39,14 @@ test('a trailer in the base, or after the head, does not count', async () => {
   });
 });
 
+test('a trailer after the head counts if --trailers-from names its commit', async () => {
+  const pull = await openRemoval(TRAILER);
+  pull.checkOutHead();
+  const sides = ['--base', 'git:HEAD~2', '--head', 'git:HEAD~1'];
+  expect(await diff(pull.checkout, ...sides)).toMatchObject({ code: 3 });
+  expect(await diff(pull.checkout, ...sides, '--trailers-from', 'HEAD')).toMatchObject({ code: 0 });
+});
+
 test('a malformed trailer leaves the check failing, and the comment says why', async () => {
   const { checkout } = await openRemoval('Minutehand-Acknowledge: stop=finance/ledger-dump');
   const { code, stdout } = await diff(checkout, '-o', 'markdown');
