@@ -7,7 +7,7 @@ import { isMarkedDeleting } from '#backups/api/backup-status.ts';
 import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/api/resources.ts';
 import { artifactFile } from '#backups/storage/artifact-uri.ts';
 import { keyOf } from '#core/object/key.ts';
-import { AT, FAILED, LOST, Series } from '#test/backups/support/series.ts';
+import { AT, FAILED, LOST, Series, TERMINATING } from '#test/backups/support/series.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { runOnStore } from '#test/support/run-on-store.ts';
 import { SETTINGS } from '#test/system/properties/support/tick.ts';
@@ -302,6 +302,20 @@ test.each([
   ['three good Backups', 'b c', [], () => undefined],
   ['three good Backups', 'a b c', ['c'], () => undefined],
   ['a failed test of c', 'a b', ['b'], (s) => s.annotate('c', FAILED)],
+  ['a terminating c', 'a b', ['b'], (s) => s.patch('c', 'metadata', TERMINATING)],
+  [
+    'another kind for c',
+    'a b',
+    ['b'],
+    (s) => s.patch('c', 'spec', { applicationRef: { apiGroup: 'apps', kind: 'Deployment', name: 'db' } }),
+  ],
+  [
+    'another group for c',
+    'a b',
+    ['b'],
+    (s) =>
+      s.patch('c', 'spec', { applicationRef: { apiGroup: 'example.org', kind: 'StatefulSet', name: 'db' } }),
+  ],
   ['missing files of c', 'a b', ['b'], (s) => s.annotate('c', LOST)],
   ['a pin on a', 'a b c', [], (s) => s.annotate('a', { pinned: 'true' })],
   ['another Plan for a', 'a', ['a'], (s) => s.patch('a', 'spec', { planRef: { name: 'weekly' } })],
@@ -355,6 +369,7 @@ test('a Backup that the preview rejected stays, even if it is unpinned before th
 
 test.each([
   [{ plan: 'db' }, 'Plan shop/db exists'],
+  [{ plan: 'db' }, 'exists: delete it first', (s) => s.patch('db', 'metadata', TERMINATING)],
   [[], 'no Backup is named'],
   [['plan/a'], 'names no Backup'],
   [['backup/x'], 'has no Backup named x'],

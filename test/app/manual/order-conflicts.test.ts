@@ -1,6 +1,12 @@
 import { cp, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { assertNoConflictingOrder } from '#app/manual/order-conflicts.ts';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
+import { backup, backupJob as backupOrder, restoreJob } from '#test/backups/driver/support/given.ts';
+import { OTHER_APPLICATIONS, TERMINATING } from '#test/backups/support/series.ts';
+import { mergePatched } from '#test/fakes/api-server/update.ts';
+import { memoryStore } from '#test/fakes/memory-store.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
@@ -152,5 +158,26 @@ status: {phase: ${JSON.stringify(phase)}}
     ]);
     const creates = result.stdout === '' ? 0 : JSON.parse(result.stdout).changeSet.counts.creates;
     expect(creates).toBe(made);
+  });
+});
+
+describe.each([
+  ['restore', 'BackupJob', restoreJob(), backupOrder(), 'applicationRef'],
+  ['restore', 'RestoreJob', restoreJob(), restoreJob(), 'targetApplicationRef'],
+  ['backup', 'RestoreJob', backupOrder(), restoreJob(), 'targetApplicationRef'],
+])('a manual %s beside a %s', (_verb, _kind, wanted, other, field) => {
+  const { applicationRef } = backup().spec;
+
+  test.each([
+    [{ metadata: TERMINATING }, 'Blocked'],
+    [{ status: { phase: 'Pending' } }, 'Blocked'],
+    [{ status: { phase: 'Paused' } }, 'Blocked'],
+    [{ status: { phase: 'Failed' } }, undefined],
+    [{ metadata: { namespace: 'books' } }, undefined],
+    ...OTHER_APPLICATIONS.map((part) => [{ spec: { [field]: { ...applicationRef, ...part } } }, undefined]),
+  ])('with %j gets the error %s', async (patch, expected) => {
+    const store = memoryStore({ objects: [backup(), mergePatched(other, patch)] });
+    const checked = assertNoConflictingOrder(store, wanted, [restorePointOf(backup())]);
+    expect(await checked.catch((error) => error.code ?? error)).toBe(expected);
   });
 });

@@ -1,10 +1,11 @@
-import { expect, test } from 'vitest';
-import { findTargetPlan } from '#app/manual/restore/backup-first.ts';
+import { expect, test, vi } from 'vitest';
+import { backUpTarget, findTargetPlan } from '#app/manual/restore/backup-first.ts';
 import { decideLost } from '#app/manual/restore/lost.ts';
+import { annotatedParameters } from '#backups/api/parameters.ts';
 import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/api/resources.ts';
 import { restorePointOf } from '#backups/restore/restore-point.ts';
 import { keyOf } from '#core/object/key.ts';
-import { backupJob, strategy } from '#test/backups/driver/support/given.ts';
+import { backupJob, DRIVER_GROUP, strategy } from '#test/backups/driver/support/given.ts';
 import { AT, Series, TERMINATING } from '#test/backups/support/series.ts';
 import { mergePatched } from '#test/fakes/api-server/update.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
@@ -86,6 +87,8 @@ test.each([
   ],
   ['plan/db', 'staging', patched(plan, { metadata: { namespace: 'staging' } })],
   ['backup/old', 'staging', patched(backup, { metadata: { namespace: 'staging' } })],
+  ['backup/old -n shop', 'the phase Pending', patched(backup, { status: { phase: 'Pending' } })],
+  ['backup/old -n shop', 'the phase Archived', patched(backup, { status: { phase: 'Archived' } })],
   ['backup/old -n shop', 'only a Backup that is Ready', patched(backup, { status: { phase: 'Failed' } })],
 ])('restore %s creates nothing if its error has "%s"', async (line, message, before) => {
   expect(await run(`restore ${line}`, { before })).toEqual({
@@ -205,6 +208,9 @@ test.each([
 test.each([
   ['exists', 'db', {}],
   ['is terminating', 'daily', { metadata: TERMINATING }],
+  ['has an application of another kind', 'daily', { spec: { applicationRef: { kind: 'Deployment' } } }],
+  ['has an application of another group', 'daily', { spec: { applicationRef: { apiGroup: 'example.org' } } }],
+  ['is in another namespace', 'daily', { metadata: { namespace: 'books' } }],
   ['has another application', 'daily', { spec: { applicationRef: { name: 'new' } } }],
 ])("if the Backup's Plan %s, the Plan %s takes the undo Backup", async (_title, expected, patch) => {
   const store = memoryStore({
@@ -254,3 +260,47 @@ test.each([
     created: status ? 1 : 0,
   });
 });
+
+test.each([
+  ['--all -A', 'namespace', 2, { namespace: 'books' }],
+  ['--all -A backup/old', 'namespace', 2, { namespace: 'books' }],
+  ['--all -A', 'kind', 2, { kind: 'Deployment' }],
+  ['--all -A', 'group', 2, { apiGroup: 'example.org' }],
+  ['--all -A', 'name', 2, { name: 'wiki' }],
+  ['--all -A', 'nothing', 0, {}],
+])(
+  'restore %s with two applications that differ in %s creates %i RestoreJobs',
+  async (line, _title, created, { namespace = 'shop', ...fields }) => {
+    const second = new Series({}, { name: 'second', application: 'db', namespace })
+      .retarget(fields)
+      .nights(1);
+    const before = (store) => second.objects.forEach(store.put);
+    expect(await run(`restore ${line}`, { before })).toMatchObject({ hasFailed: created === 0, created });
+  },
+);
+
+test.each([
+  ["the Backup's Plan", {}, {}, {}],
+  ['another Plan of the application', {}, { port: '6432' }, { name: 'daily', application: 'db' }],
+  [
+    'another Plan of the application',
+    { port: '1', database: 'crm' },
+    { port: '1' },
+    { name: 'daily', application: 'db' },
+  ],
+  ['the Plan of another application', {}, {}, { name: 'wiki' }],
+])(
+  'an undo Backup by %s with the overrides %j gets the parameters %j',
+  async (_title, parameters, expected, options) => {
+    const driverMetadata = {
+      [`${DRIVER_GROUP}/parameter/port`]: '6432',
+      [`${DRIVER_GROUP}/parameter/bucket`]: 'old',
+    };
+    const source = restorePointOf(mergePatched(backup, { spec: { driverMetadata } }));
+    const { plan: owner, now } = lost(options);
+    const create = vi.fn();
+    const request = { backup: source, target: owner.spec.applicationRef };
+    await backUpTarget({ store: { create }, now }, request, owner, { parameters, dryRun: 'server' });
+    expect(annotatedParameters(create.mock.calls[0][1])).toEqual(expected);
+  },
+);

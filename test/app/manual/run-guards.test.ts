@@ -46,6 +46,7 @@ const RESTORING = {
   a: { plan: true },
   prepare: (store) => new Series().nights(1).restore(0, 'Running').objects.forEach(store.put),
 };
+const withPolicy = (concurrencyPolicy, fields = {}) => ({ a: { spec: { concurrencyPolicy }, ...fields } });
 const EARLIER_RUN = { a: { run: { at: '01:00' } } };
 
 test.concurrent.each([
@@ -65,6 +66,23 @@ test.concurrent.each([
   ],
   ['run cj/a --wait', 'a failing Job', 1, 'failed', { end: 'Failed' }],
   ['run cj/a cj/b --wait', 'failing Jobs', 2, 'failed', { end: 'Failed' }],
+  [BACKFILL, 'the policy Forbid', 1, 'To continue', withPolicy('Forbid')],
+  [BACKFILL, 'the policy Replace', 1, 'To continue', withPolicy('Replace')],
+  [BACKFILL, 'the policy Allow in a group', 1, 'To continue', withPolicy('Allow', { group: 'db' })],
+  [
+    BACKFILL,
+    'the policy Replace and a running Job',
+    0,
+    '--despite-running',
+    withPolicy('Replace', EARLIER_RUN.a),
+  ],
+  [
+    'run cj/a',
+    'the policy Replace and a running Job',
+    0,
+    '--despite-running',
+    withPolicy('Replace', EARLIER_RUN.a),
+  ],
   [BACKFILL, 'a terminating schedule', 0, 'being deleted', TERMINATING],
   [`${BACKFILL} --wait 1s`, 'an unfinished earlier slot', 0, 'the wait ended', EARLIER_RUN],
   [
@@ -96,6 +114,8 @@ test.concurrent.each([
 
 test.concurrent.each([
   ['backfill plan/a --from 2027-03-02T02:00:00Z --despite-running', 'a running restore', 2, RESTORING],
+  [BACKFILL, 'the policy Allow', 2, withPolicy('Allow')],
+  [`${BACKFILL} --despite-running`, 'the policy Replace', 2, withPolicy('Replace')],
   ['run cj/a cj/a', 'no group', 1, {}],
   ['run cj/a cj/b', 'two groups', 2, { a: { group: 'db' }, b: { group: 'files' } }],
   ['run cj/a cj/b --despite-running', 'one group', 2, ONE_GROUP],

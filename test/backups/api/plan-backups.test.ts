@@ -10,6 +10,11 @@ test.each([
   ['is Ready', 1, (s) => s.nights(1)],
   ['is of another driver', 0, (s) => s.nights(1).patchNewest('spec', OTHER_DRIVER)],
   ['is of an earlier application', 0, (s) => s.nights(1).retarget({ name: 'new' })],
+  ['is of an application of another kind', 0, (s) => s.nights(1).retarget({ kind: 'Deployment' })],
+  ['is of an application of another group', 0, (s) => s.nights(1).retarget({ apiGroup: 'example.org' })],
+  ['is in another namespace', 0, (s) => s.nights(1).patchNewest('metadata', { namespace: 'books' })],
+  ['is pending', 0, (s) => s.nights(1).patchNewest('status', { phase: 'Pending' })],
+  ['has an unknown phase', 0, (s) => s.nights(1).patchNewest('status', { phase: 'Archived' })],
   ['has lost its phase and records an artifact', 1, (s) => withoutStatus(s, '{"uri":"s3://vault/a.dump"}')],
   ['has lost its phase and records that it has no artifact', 1, (s) => withoutStatus(s, '{}')],
   ['has lost its phase and has an invalid record', 0, (s) => withoutStatus(s, 'yes')],
@@ -34,4 +39,12 @@ test("another driver's Backup gets no status from an annotation", () => {
   expect(
     recoveredStatus(withoutStatus(new Series(), '{}').patchNewest('spec', OTHER_DRIVER).backups[0]),
   ).toBeUndefined();
+});
+
+test.each([
+  ['a', 'b'],
+  ['b', 'a'],
+])('of the Backups %s and %s from one second, b counts as the newer', (first, second) => {
+  const { plan, input, now } = new Series().add(first, {}).add(second, {});
+  expect(backupsOfPlan(plan, input.referents, now).map(({ key }) => key.name)).toEqual(['b', 'a']);
 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { isHeldRepeat, predatesImport, restoreBlocker } from '#backups/restore/open-restores.ts';
 import { backup, GROUP, inputOf, restoreJob } from '#test/backups/driver/support/given.ts';
+import { TERMINATING } from '#test/backups/support/series.ts';
 
 const time = (clock) => `2026-11-29T${clock}Z`;
 const OWN = { 'minutehand.dev/owner-uid': 'uid-order' };
@@ -35,6 +36,7 @@ const waiting = (reason) => restoreJob({ conditions: [{ type: 'Ready', status: '
 
 test.each([
   ['is new', true, restoreJob()],
+  ['is pending', true, restoreJob({ phase: 'Pending' })],
   ['is running', false, restoreJob({ phase: 'Running' })],
   ['is manual', false, annotated('manual', 'true')],
   ['is confirmed with its uid', false, annotated('confirm-restore', 'uid-restore')],
@@ -44,14 +46,31 @@ test.each([
   expect(isHeldRepeat(restore, dated(IMPORTED, '01:00:00', '03:00:10'))).toBe(expected);
 });
 
-const runningInto = (kind, name) =>
+const runningInto = (kind, name, apiGroup = '') =>
   restoreJob(
     { phase: 'Running' },
-    { spec: { backupRef: { name: 'nightly-1' }, targetApplicationRef: { kind, name } } },
+    { spec: { backupRef: { name: 'nightly-1' }, targetApplicationRef: { apiGroup, kind, name } } },
   );
 
 test.each([
   ['a new restore', 'held', [restoreJob(), backup()]],
+  ['a terminating restore', 'held', [restoreJob({ phase: 'Running' }, { metadata: TERMINATING }), backup()]],
+  [
+    'a restore of a terminating Backup',
+    'held',
+    [restoreJob({ phase: 'Running' }), backup(undefined, { metadata: TERMINATING })],
+  ],
+  ['a pending restore', 'held', [restoreJob({ phase: 'Pending' }), backup()]],
+  ['a pending restore that awaits its Backup', 'free', [restoreJob({ phase: 'Pending' })]],
+  ['a restore in an unknown phase', 'held', [restoreJob({ phase: 'Paused' }), backup()]],
+  [
+    'a restore in another namespace',
+    'free',
+    [restoreJob({ phase: 'Running' }, { metadata: { namespace: 'books' } })],
+  ],
+  ['a restore into another kind', 'free', [runningInto('Postgres', 'sessions'), backup()]],
+  ['a restore into another group', 'free', [runningInto('Redis', 'sessions', 'example.org'), backup()]],
+  ['a failed restore', 'free', [restoreJob({ phase: 'Failed' }), backup()]],
   ['a finished restore', 'free', [restoreJob({ phase: 'Succeeded' }), backup()]],
   ['a restore that awaits confirmation', 'free', [waiting('RestorePredatesBackup'), backup()]],
   ['a restore that predates an import', 'free', [restoreJob(), dated(IMPORTED, '01:00:00', '03:00:10')]],

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { mayBeHalfRestored, withRestore } from '#backups/restore/past-restores.ts';
 import { chooseBackup, unresolvedLosses } from '#backups/restore/restore-choice.ts';
-import { Series } from '#test/backups/support/series.ts';
+import { Series, TERMINATING } from '#test/backups/support/series.ts';
+import { mergePatched } from '#test/fakes/api-server/update.ts';
 import { at } from '#test/support/given-tick.ts';
 
 const timeOf = (hour) => `2027-03-01T0${hour}:00:00Z`;
@@ -64,4 +65,17 @@ test('a restore from the second of the last small Backup resolves the loss', () 
 test('a Backup from the second in which an older one is restored is not chosen without a question', () => {
   const { plan, input } = new Series().nights(1).restore(0).add('same-second', {});
   expect(chooseBackup(plan, input, {}).candidates).toHaveLength(2);
+});
+
+test.each([
+  [{ metadata: TERMINATING }, 1],
+  [{ metadata: TERMINATING, status: { phase: 'Failed' } }, 1],
+  [{ metadata: { namespace: 'books' } }, 0],
+  [{ status: { phase: 'Running' } }, 0],
+  [{ status: { phase: 'Paused' } }, 0],
+  [{ spec: { targetApplicationRef: { kind: 'StatefulSet', name: 'wiki' } } }, 0],
+])('a RestoreJob that is changed by %j counts as %i past restores', (patch, count) => {
+  const series = new Series().nights(1).restore(0);
+  series.restores = [mergePatched(series.restores[0], patch)];
+  expect(series.judge().restores).toHaveLength(count);
 });

@@ -73,6 +73,11 @@ test.each([
     'takes 1, not 2',
     (s) => thenOtherDriver(s).patchNewest('metadata', TERMINATING),
   ],
+  [
+    "another driver's pending Backup",
+    'takes 1, not 2',
+    (s) => thenOtherDriver(s).patchNewest('status', { phase: 'Pending' }),
+  ],
   ["another driver's Backup in the future", 'takes 1, not 2', (s) => thenOtherDriver(s).wait(-0.5)],
   [
     'an incomplete Backup',

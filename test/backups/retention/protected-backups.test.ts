@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { restorePointOf } from '#backups/restore/restore-point.ts';
 import { backupsInUse, isPinnedBackup, replacementsOf } from '#backups/retention/protected-backups.ts';
 import { backupJob, inputOf, restoreJob } from '#test/backups/driver/support/given.ts';
-import { AT, FAILED, LOST, PASSED, Series } from '#test/backups/support/series.ts';
+import { AT, FAILED, LOST, PASSED, Series, TERMINATING } from '#test/backups/support/series.ts';
 
 const GOOD = {};
 const IMPORTED = { imported: AT };
@@ -43,6 +43,10 @@ test('an undo Backup replaces only another undo Backup', () => {
 test.each([
   ['a new RestoreJob', ['nightly-1'], restoreJob()],
   ['a RestoreJob in an unknown phase', ['nightly-1'], restoreJob({ phase: 'Paused' })],
+  ['a terminating RestoreJob', ['nightly-1'], restoreJob({ phase: 'Running' }, { metadata: TERMINATING })],
+  ['a terminating BackupJob', ['nightly-1'], backupJob({ phase: 'Running' }, { metadata: TERMINATING })],
+  ['a BackupJob in an unknown phase', ['nightly-1'], backupJob({ phase: 'Paused' })],
+  ['a RestoreJob in another namespace', [], restoreJob({}, { metadata: { namespace: 'books' } })],
   ['a failed RestoreJob', [], restoreJob({ phase: 'Failed' })],
   ['a running BackupJob', ['nightly-1'], backupJob({ phase: 'Running' })],
   ['a succeeded BackupJob', [], backupJob({ phase: 'Succeeded' })],

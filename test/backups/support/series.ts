@@ -16,6 +16,8 @@ export const PASSED = tested({ result: 'Passed' });
 export const FAILED = tested({ result: 'Failed', message: 'no rows' });
 export const LOST = { 'artifact-state': JSON.stringify({ state: 'Missing', at: AT }) };
 export const TERMINATING = { deletionTimestamp: AT };
+/** Each patch changes one part of an application reference. */
+export const OTHER_APPLICATIONS = [{ apiGroup: 'example.org' }, { kind: 'Deployment' }, { name: 'other' }];
 export const OTHER_DRIVER = { strategyRef: { apiGroup: 'velero.io', kind: 'Velero', name: 'v' } };
 
 function prefixed(annotations) {

@@ -4,6 +4,8 @@ import { openGroups } from '#core/group/group.ts';
 import { currentHold } from '#core/group/hold.ts';
 import { typeId } from '#core/model/observed.ts';
 import { KINDS } from '#kinds.ts';
+import { TERMINATING } from '#test/backups/support/series.ts';
+import { mergePatched } from '#test/fakes/api-server/update.ts';
 import { memberObjects } from '#test/support/group-members.ts';
 import { observedOf } from '#test/system/properties/support/decided.ts';
 
@@ -31,4 +33,27 @@ test.each([
   const listed = new Map(observed).set(typeId(PLAN), plans);
   const groupOf = openGroups({ kinds: KINDS, observed, listed });
   expect(currentHold(groupOf(OWN))?.code).toBe(code);
+});
+
+test.each([
+  ['a terminating run', 'held', { metadata: TERMINATING }],
+  ['a terminating run that has finished', 'free', { metadata: TERMINATING, status: { phase: 'Succeeded' } }],
+  ['a new run', 'held', { status: null }],
+  ['a pending run', 'held', { status: { phase: 'Pending' } }],
+  ['a run in an unknown phase', 'held', { status: { phase: 'Paused' } }],
+  ['a failed run', 'free', { status: { phase: 'Failed' } }],
+  ['a run in another namespace than its owner', 'free', { metadata: { namespace: 'books' } }],
+  ['a run of a terminating member', 'held', {}, { metadata: TERMINATING }],
+  ['a run of an earlier member of the same name', 'free', {}, { metadata: { uid: 'new' } }],
+  ['a run of a Plan that is named like the CronJob', 'held', {}, { metadata: { name: 'a' } }],
+  [
+    'a busy namesake in another namespace',
+    'free',
+    { metadata: { namespace: 'books' } },
+    { metadata: { namespace: 'books' } },
+  ],
+])('with %s, a group is %s', (_title, expected, ofRun, ofMember = {}) => {
+  const observed = observedOf([OWN, mergePatched(OTHER, ofMember), mergePatched(RUN, ofRun)]);
+  const groupOf = openGroups({ kinds: KINDS, observed });
+  expect(currentHold(groupOf(OWN))?.code ?? 'free').toBe(expected);
 });

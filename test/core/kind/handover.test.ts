@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
+import { TERMINATING } from '#test/backups/support/series.ts';
+import { mergePatched } from '#test/fakes/api-server/update.ts';
 import { at, cronJobNamed, jobOf, policy } from '#test/support/given-tick.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
@@ -187,6 +189,10 @@ test.each([
   ['was edited in the second of the last tick', 'fired', { edited: YESTERDAY }],
   ['was edited before the last tick', 'observed', { edited: '2026-11-27T00:00:00Z' }],
   ['has its last slot from the operator', 'observed', { operatorField: 'lastScheduleTime' }],
+  ['is terminating', 'observed', { patch: { metadata: TERMINATING } }],
+  ['is suspended', 'observed', { patch: { spec: { suspend: true } } }],
+  ['was paused', 'observed', { patch: { metadata: { annotations: PAUSE } } }],
+  ['has a slot that is too late for a tick too', 'observed', { time: '2026-11-29T04:00:00Z' }],
   ['has a slot that the operator can still start', 'observed', { time: now }],
 ])('an EtcdDefragPolicy that is no longer handed over and %s is %s', (_title, verdict, given) => {
   const { edited = SLOT, operatorField = 'conditions', time = '2026-11-29T03:01:10Z' } = given;
@@ -197,6 +203,6 @@ test.each([
     { manager: 'operator', operation: 'Update', time: SLOT, ...status(operatorField) },
     { manager: 'kubectl', operation: 'Update', time: edited, fieldsV1: { 'f:spec': {} } },
   ];
-  const { changeSet, problems } = decided([object], at(time));
+  const { changeSet, problems } = decided([mergePatched(object, given.patch ?? {})], at(time));
   expect([changeSet.schedules[0].verdict.code, problems]).toEqual([verdict, []]);
 });

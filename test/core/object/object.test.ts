@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { labelledId, liveId } from '#core/kind/driver.ts';
 import { canonicalJson, sameValue } from '#core/object/canonical.ts';
 import { withCondition } from '#core/object/condition.ts';
 import { fnv1a32 } from '#core/object/hash.ts';
-import { compareKeys, keyText } from '#core/object/key.ts';
+import { compareKeys, keyId, keyText } from '#core/object/key.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import { formatTimeField, readTimeValue } from '#core/object/time-field.ts';
 import { instant, parseInstant } from '#core/time/instant.ts';
@@ -116,3 +117,13 @@ describe('timestamps in objects', () => {
     expect(readTimeValue(value).state).toBe(state);
   });
 });
+
+it.each(['group', 'kind', 'namespace', 'name'])(
+  'keys that differ only in their %s have different ids',
+  (part) => {
+    const key = { group: 'apps', kind: 'StatefulSet', namespace: 'shop', name: 'db' };
+    const other = { ...key, [part]: 'other' };
+    const searchId = ({ name, ...rest }) => labelledId({ ...rest, labels: { name } });
+    for (const idOf of [keyId, liveId, searchId]) expect(idOf(other)).not.toBe(idOf(key));
+  },
+);

@@ -42,6 +42,21 @@ test.each([
   ],
   ['a running Snapshot of its slot in another shard', 'kept', { ...OTHER_SHARD, runs: [OLD, RUNNING] }],
   ['a running Snapshot of its slot', 'kept', { runs: [OLD, RUNNING] }],
+  ['a pending Snapshot of its slot', 'kept', { runs: [OLD, run('08', 'Pending')] }],
+  ['a Snapshot of its slot in an unknown phase', 'kept', { runs: [OLD, run('08', 'Paused')] }],
+  ['an unknown phase', 'kept', { runs: [run('08', 'Paused', 'old')] }],
+  ['a deletion timestamp', 'kept', { runs: [mergePatched(OLD, { metadata: TERMINATING })] }],
+  ['another namespace', 'kept', { runs: [mergePatched(OLD, { metadata: { namespace: 'books' } })] }],
+  [
+    'a repository of another kind',
+    'kept',
+    { runs: [mergePatched(OLD, { spec: { repository: { kind: 'ClusterRepository', name: 'nas' } } })] },
+  ],
+  [
+    'a repository in another namespace',
+    'kept',
+    { runs: [mergePatched(OLD, { spec: { repository: { namespace: 'books', name: 'nas' } } })] },
+  ],
   ['a running Snapshot of another slot', 'deleted', { runs: [OLD, run('07', 'Running')] }],
   [
     'a terminating Snapshot of its slot',

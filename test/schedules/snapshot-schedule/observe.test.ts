@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { formatInstant } from '#core/time/instant.ts';
 import { snapshotSchedule } from '#schedules/snapshot-schedule/index.ts';
 import { readManualRun, readOther, readRun } from '#schedules/snapshot-schedule/observe.ts';
+import { TERMINATING } from '#test/backups/support/series.ts';
 import { mergePatched } from '#test/fakes/api-server/update.ts';
 import { schedule, snapshot } from '#test/schedules/snapshot-schedule/world.ts';
 import { at } from '#test/support/given-tick.ts';
@@ -40,6 +41,7 @@ test.each([
 
 test.each([
   [{}, true],
+  [{ metadata: TERMINATING }, false],
   [{ status: { phase: 'Pending' } }, false],
   [{ spec: { policyRef: { name: 'files' } } }, false],
   [{ spec: { policyRef: { namespace: 'other' } } }, false],

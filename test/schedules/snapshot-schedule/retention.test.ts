@@ -88,6 +88,11 @@ test.each([
   ['a newer Unchanged Snapshot', taken(1, 'unchanged'), 1],
   ['a newer Snapshot of another PVC', taken(1, 'restorable', 'b'), 1],
   ['a newer Snapshot in another repository', taken(1, 'restorable', 'a', 'offsite'), 1],
+  [
+    'a newer Snapshot of a PVC in another namespace',
+    mergePatched(taken(1, 'restorable'), { spec: { source: { target: { pvc: { namespace: 'books' } } } } }),
+    1,
+  ],
   ['a newer Snapshot without data', taken(1, 'empty'), 1],
   [
     'a newer Snapshot that has failed',

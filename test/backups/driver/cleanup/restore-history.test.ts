@@ -24,6 +24,8 @@ function pruned(phases, { change = undefined, ...options } = {}) {
 test.each([
   ['Succeeded', []],
   ['Succeeded Succeeded Succeeded', [0, 1]],
+  ['Succeeded Pending', []],
+  ['Succeeded Paused', []],
   ['Succeeded Running', []],
   ['Succeeded Failed', [0]],
   ['Failed Failed', []],
@@ -40,6 +42,10 @@ test.each([
   ['Plans are unreadable', { unreadable: [`${GROUP}/Plan`] }],
   ['the Plan has no limit', { change: (s) => s.patch(s.plan, 'metadata', { annotations: {} }) }],
   ['the newer one is terminating', { change: (s) => s.patch(s.restores[1], 'metadata', TERMINATING) }],
+  [
+    'the newer one is in another namespace',
+    { change: (s) => s.patch(s.restores[1], 'metadata', { namespace: 'books' }) },
+  ],
   ['the older one has no record', { change: (s) => s.patch(s.restores[0], 'metadata', { annotations: {} }) }],
 ])('neither of two restores is deleted if %s', (_title, options) => {
   expect(pruned('Succeeded Succeeded', options)).toEqual([]);
@@ -53,4 +59,9 @@ test('a RestoreJob is recorded on its Backup before it is pruned, so that it can
     'annotate Backup',
     'delete RestoreJob',
   ]);
+});
+
+test('of two restores that ended in one second, the first by name is deleted', () => {
+  const change = (s) => s.patch(s.restores[0], 'status', { completedAt: s.time });
+  expect(pruned('Succeeded Succeeded', { change })).toEqual([0]);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkExpiry } from '#backups/driver/cleanup/self-check.ts';
-import { FAILED, LOST, PASSED, Series } from '#test/backups/support/series.ts';
+import { FAILED, LOST, PASSED, Series, TERMINATING } from '#test/backups/support/series.ts';
 
 const KEPT = 'a Backup that its retention keeps';
 const NEWEST = 'the newest Backup';
@@ -37,6 +37,28 @@ test.each([
   ],
   ['a later one that is deleted too', NEWEST, (s) => s.nights(2), 2],
   ['a later one of another application', NEWEST, (s) => s.nights(1).retarget({ name: 'new' }).nights(1)],
+  ['a later one of another kind', NEWEST, (s) => s.nights(1).retarget({ kind: 'Deployment' }).nights(1)],
+  [
+    'a later one of another group',
+    NEWEST,
+    (s) => s.nights(1).retarget({ apiGroup: 'example.org' }).nights(1),
+  ],
+  [
+    'a later one in another namespace',
+    NEWEST,
+    (s) => s.nights(2).patchNewest('metadata', { namespace: 'books' }),
+  ],
+  [
+    'a later one of another Plan',
+    NEWEST,
+    (s) => s.nights(2).patchNewest('spec', { planRef: { name: 'weekly' } }),
+  ],
+  ['a later one that is terminating', NEWEST, (s) => s.nights(2).patchNewest('metadata', TERMINATING)],
+  [
+    'a passed and then a failed test',
+    'the newest verified Backup',
+    (s) => s.nights(1, PASSED).nights(1, FAILED),
+  ],
   ['a later one that is lost', NEWEST, (s) => s.nights(1).nights(1, LOST)],
   ['two lost ones', 'nothing', (s) => s.nights(2, LOST)],
   ['a failed test and a later lost one', 'nothing', (s) => s.nights(1, FAILED).nights(1, LOST)],

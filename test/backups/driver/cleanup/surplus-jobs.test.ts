@@ -66,6 +66,18 @@ test.each([
   ],
   ['an unfinished Job beside a finished one', [], [job(2, { end: 'Suspended' }), job(1)]],
   ['an old delete Job', [], [job(DAY, { mode: 'delete' }), TESTED, backupJob()]],
+  ['a newer terminating Job', [], [job(2), job(1, { metadata: TERMINATING })]],
+  ['two successes of one second', [1], [job(1), job(1, { metadata: { name: '2' } })]],
+  [
+    'an old Job of a BackupJob in an unknown phase',
+    [],
+    [job(DAY, { uid: 'uid-order' }), backupJob({ phase: 'Paused' })],
+  ],
+  [
+    'an old Job of a terminating BackupJob',
+    [],
+    [job(DAY, { uid: 'uid-order' }), backupJob({}, { metadata: TERMINATING })],
+  ],
   ['an old terminating Job', [], [job(DAY, { metadata: TERMINATING })]],
   ["another controller's old Job", [], [job(DAY, { metadata: { annotations: {} } })]],
   ['an old Job of an unfinished BackupJob', [], [job(DAY, { uid: 'uid-order' }), backupJob()]],

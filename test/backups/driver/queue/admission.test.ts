@@ -6,7 +6,7 @@ import { keyId, keyOf } from '#core/object/key.ts';
 import { driverInput } from '#core/reconcile/orders.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { backup, backupJob, batchJob, GROUP, inputOf, jobEnd } from '#test/backups/driver/support/given.ts';
-import { Series } from '#test/backups/support/series.ts';
+import { Series, TERMINATING } from '#test/backups/support/series.ts';
 import { at } from '#test/support/given-tick.ts';
 
 const NOW = '2026-11-29T12:00:00Z';
@@ -57,6 +57,26 @@ test.each([
   ['unreadable Backups', 'waits', [], { unreadable: [`${GROUP}/Backup`] }],
   ['unreadable BackupJobs', 'waits', [], { unreadable: [`${GROUP}/BackupJob`] }],
   ['a running backup', 'waits', running()],
+  [
+    'a terminating backup whose Job still runs',
+    'waits',
+    [backupJob(status('JobCreated'), { metadata: TERMINATING }), batchJob()],
+  ],
+  [
+    'a backup whose Job is terminating',
+    'waits',
+    [backupJob(status('JobCreated')), batchJob({}, { metadata: TERMINATING })],
+  ],
+  [
+    'a backup whose Job is complete',
+    'starts',
+    [backupJob(status('JobCreated')), batchJob(jobEnd('Complete'))],
+  ],
+  [
+    'a backup whose Job has another owner',
+    'starts',
+    [backupJob(status('JobCreated')), batchJob({}, { owner: 'earlier' })],
+  ],
   ['a running backup and a second place', 'starts', running(), { limit: 2 }],
   ['a backup whose Job has failed', 'starts', [backupJob(status('JobCreated')), batchJob(jobEnd('Failed'))]],
   ['a failed backup whose Job still runs', 'starts', [backupJob({ phase: 'Failed' }), batchJob()]],

@@ -90,6 +90,18 @@ describe('a RestoreJob', () => {
       'observed',
       [],
     ],
+    [
+      'is pending if the Backup has an unknown phase',
+      { objects: [restoreJob(), backup({ phase: 'Archived' })] },
+      'pending',
+      NOT_READY,
+    ],
+    [
+      'is pending if the Backup is in another namespace',
+      { objects: [restoreJob(), backup(undefined, { metadata: { namespace: 'books' } })] },
+      'pending',
+      NOT_READY,
+    ],
     ['is pending if the Backup has no phase', { objects: [restoreJob(), backup({})] }, 'pending', NOT_READY],
     [
       'is pending if the Backup is being deleted',
@@ -340,6 +352,10 @@ describe('the warning about a RestoreJob created in the future', () => {
 test.each([
   ['a running backup of its target', 'pending', {}],
   ['a running backup of another application', 'started', { name: 'carts' }],
+  ['a running backup of another kind', 'started', { kind: 'Postgres' }],
+  ['a running backup of another group', 'started', { apiGroup: 'example.org' }],
+  ['a running backup in another namespace', 'started', { metadata: { namespace: 'books' } }],
+  ['a terminating backup of its target', 'pending', { metadata: GONE }],
   ['a backup whose Job is complete', 'started', { job: jobEnd('Complete') }],
   ['a backup whose Job has failed', 'started', { job: jobEnd('Failed') }],
   [
@@ -347,14 +363,20 @@ test.each([
     'started',
     { annotations: { 'minutehand.dev/manual': 'true' } },
   ],
-])('beside %s, a RestoreJob is %s', (_title, state, { name = 'sessions', job = {}, annotations = {} }) => {
-  const spec = { applicationRef: { kind: 'Redis', name }, backupClassName: 'silver' };
-  const objects = [
-    restoreJob({}, { metadata: { annotations } }),
-    ...READY,
-    backupJob(jobCreatedStatus(), { spec }),
-    batchJob(job),
-  ];
-  const plans = JOB_DRIVER.works(inputOf({ objects }));
-  expect(plans.find(({ type }) => type.kind === 'RestoreJob').state).toBe(state);
-});
+])(
+  'beside %s, a RestoreJob is %s',
+  (_title, state, { job = {}, annotations = {}, metadata = {}, ...reference }) => {
+    const spec = {
+      applicationRef: { kind: 'Redis', name: 'sessions', ...reference },
+      backupClassName: 'silver',
+    };
+    const objects = [
+      restoreJob({}, { metadata: { annotations } }),
+      ...READY,
+      backupJob(jobCreatedStatus(), { spec, metadata }),
+      batchJob(job, { metadata }),
+    ];
+    const plans = JOB_DRIVER.works(inputOf({ objects }));
+    expect(plans.find(({ type }) => type.kind === 'RestoreJob').state).toBe(state);
+  },
+);
