@@ -126,7 +126,7 @@ describe('a finished run over the history limit', () => {
     const store = storeOf(objectsForEveryWrite());
     store.beforeWrite(HISTORY, () => {
       store.remove(keyOfRun(REPLACING, 3));
-      store.put(renamed(ownRun(REPLACING, 3, 'running'), 'uid-reborn'));
+      store.put(renamed(ownRun(REPLACING, 3, 'succeeded'), 'uid-reborn'));
     });
     const { report } = await applyTick(store);
     expect(found(store, FINISHED)?.metadata.uid).toBe('uid-reborn');
@@ -167,4 +167,17 @@ describe('a finished run over the history limit', () => {
       lastSuccessfulTime: isoText(SLOT + 120),
     });
   });
+});
+
+test.each([
+  ['pending', false],
+  ['failed', true],
+])('a run to be replaced that becomes %s during the tick is kept: %s', async (phase, isKept) => {
+  const store = storeOf(objectsForEveryWrite());
+  store.beforeWrite(1, () =>
+    store.edit(keyOfRun(REPLACING, 2), withStatus(runStatus('CronJob', phase, NOW - 5))),
+  );
+  await applyTick(store);
+  expect(found(store, OLDER) !== undefined).toBe(isKept);
+  expect(found(store, RUN)).toBeDefined();
 });

@@ -6,8 +6,9 @@ import { typeId } from '#core/model/observed.ts';
 import { KINDS } from '#kinds.ts';
 import { TERMINATING } from '#test/backups/support/series.ts';
 import { mergePatched } from '#test/fakes/api-server/update.ts';
+import { at } from '#test/support/given-tick.ts';
 import { memberObjects } from '#test/support/group-members.ts';
-import { observedOf } from '#test/system/properties/support/decided.ts';
+import { decided, observedOf } from '#test/system/properties/support/decided.ts';
 
 const [OWN, OTHER, RUN] = memberObjects([
   { name: 'a', cron: '0 * * * *' },
@@ -56,4 +57,18 @@ test.each([
   const observed = observedOf([OWN, mergePatched(OTHER, ofMember), mergePatched(RUN, ofRun)]);
   const groupOf = openGroups({ kinds: KINDS, observed });
   expect(currentHold(groupOf(OWN))?.code ?? 'free').toBe(expected);
+});
+
+test.each([
+  ['a member with Allow', { spec: { concurrencyPolicy: 'Allow' } }],
+  ['a member with Replace', { spec: { concurrencyPolicy: 'Replace' } }],
+])('the slot of %s is held by its own run, even if that is terminating', (_title, fields) => {
+  const [schedule, run] = memberObjects([
+    { name: 'a', cron: '0 * * * *', last: '03:00', run: { at: '03:00' }, ...fields },
+  ]);
+  for (const metadata of [{}, TERMINATING]) {
+    const { changeSet } = decided([schedule, mergePatched(run, { metadata })], at('2027-03-02T04:00:10Z'));
+    expect(changeSet.schedules[0].verdict.code).toBe('held');
+    expect(changeSet.counts).toMatchObject({ creates: 0, deletes: 0 });
+  }
 });

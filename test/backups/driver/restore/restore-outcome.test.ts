@@ -146,6 +146,12 @@ test.each([
   ['Running', { ...IN_GRACE, annotations: {} }, 'RestoreInProgress'],
   ['Running', { ...IN_GRACE, ...OTHER_TARGET }, 'JobCreated'],
   ['Running', { deletionTimestamp: '2026-01-01T00:30:00Z' }, 'JobCreated'],
+  [
+    'Running',
+    { annotations: { 'jobdriver.backups.cozystack.io/target': 'Postgres/sessions' } },
+    'JobCreated',
+  ],
+  ['Succeeded', IN_GRACE, 'JobCreated'],
   ['Pending', IN_GRACE, 'JobCreated'],
   ['Failed', IN_GRACE, 'JobCreated'],
 ])(
