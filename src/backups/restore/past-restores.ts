@@ -2,12 +2,15 @@ import { RESTORED_AT_ANNOTATION, restoreAnnotation } from '#backups/api/annotati
 import { annotatedParameters, type Parameters, recordedParameters } from '#backups/api/parameters.ts';
 import type { ReadyBackup } from '#backups/api/plan-backups.ts';
 import { planOfRunName } from '#backups/api/plan-backups.ts';
+import { applicationIn } from '#backups/api/reference.ts';
 import { BACKUP, PLAN, RESTORE_JOB } from '#backups/api/resources.ts';
+import { restoreTargetOf } from '#backups/api/restore-job.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
+import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
-import { textMember, textMembers, valueAt } from '#core/object/value-at.ts';
+import { textMembers, valueAt } from '#core/object/value-at.ts';
 import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts';
 import { backupNameOf } from './open-restores.ts';
 import { isSameFile } from './restore-destination.ts';
@@ -51,13 +54,13 @@ export function selectedDatabase(restore: KubeObject): string | undefined {
 /** Whether a restore is aimed at this Backup's data. Its own Backup may be gone, but the name still gives the Plan. */
 export function isAimedAt(restore: KubeObject, backup: RestorePoint, referents: Referents): boolean {
   if (makesCopy(restore, backup, referents)) return false;
-  const { spec = {} } = restore;
   const { application, plan, key } = backup;
   const source = referents.find(BACKUP, key.namespace, backupNameOf(restore));
-  const original =
-    source.state === 'found' ? valueAt(source.object.spec ?? {}, ['applicationRef']) : undefined;
-  const target = textMember(valueAt(spec, ['targetApplicationRef']) ?? original, 'name');
-  return target ? target === application.name : planOfRunName(backupNameOf(restore)) === plan;
+  if (source.state === 'found')
+    return sameValue(restoreTargetOf(restore, source.object), applicationIn(backup.object));
+  const { kind, name } = restoreTargetOf(restore, undefined);
+  if (name === '') return planOfRunName(backupNameOf(restore)) === plan;
+  return kind === application.kind && name === application.name;
 }
 
 /** A finished restore that has changed an application's data, or may have. */

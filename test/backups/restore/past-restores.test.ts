@@ -33,6 +33,17 @@ test.each([
   expect(series.judge().restores).toHaveLength(count);
 });
 
+test.each([
+  [{}, 1],
+  [{ name: 'other' }, 0],
+  [{ kind: 'Deployment' }, 0],
+  [{ apiGroup: 'example.com' }, 0],
+])('a restore into the application with %j counts as %i of its restores', (difference, count) => {
+  const series = new Series().nights(1);
+  const targetApplicationRef = { ...series.plan.spec.applicationRef, ...difference };
+  expect(series.restore(0, 'Succeeded', { targetApplicationRef }).judge().restores).toHaveLength(count);
+});
+
 const collapsed = () => new Series().nights(1).nights(1, { size: 10_000 });
 
 test.each([
