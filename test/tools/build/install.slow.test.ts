@@ -34,9 +34,7 @@ async function commitSources(): Promise<string> {
   return repository;
 }
 
-test('installed from a Git URL, the commands run a tick and the library has types', {
-  timeout: 400_000,
-}, async () => {
+test('installed from a Git URL, the commands run a tick and the library has types', async () => {
   const repository = await commitSources();
   const cwd = await temporaryFolder({ 'package.json': '{"type":"module"}', 'program.ts': PROGRAM });
   cpSync('examples/etcd-defrag', join(cwd, 'deploy'), { recursive: true });
