@@ -126,3 +126,25 @@ it.each([
 it('next does not forecast a release that has values in helm-secrets', async () => {
   expect((await next(withArgo({}))).found).toEqual(['unknown-values']);
 });
+
+function moved(files: Files, from: string, to: string): Files {
+  const entries = Object.entries(files).map(([path, text]) => [
+    path.replace(from, to),
+    text.replace(`./${from}`, `./${to}`),
+  ]);
+  return Object.fromEntries(entries);
+}
+
+const UNRENDERED = { ...withFlux({}), ...REQUIRES_PASSWORD };
+const LATER_SLOT = { 'chart/values.yaml': 'backup: {enabled: true, schedule: "0 2 * * *"}\n' };
+
+it.each<[string, boolean, Files, Files]>([
+  ['a chart', false, withFlux({}), moved(withFlux({}), 'chart', 'helm/shop')],
+  ['a chart that does not render', false, UNRENDERED, moved(UNRENDERED, 'chart', 'helm/shop')],
+  ['and editing that chart', true, UNRENDERED, moved({ ...UNRENDERED, ...LATER_SLOT }, 'chart', 'helm/shop')],
+  ['its job out of the templates', true, UNRENDERED, moved(UNRENDERED, 'templates/job', 'old/job')],
+])('with secret values, moving %s changes a schedule of the release: %s', async (_, changes, base, head) => {
+  const { code, unresolved } = await review(base, head);
+  const entry = unresolved.find(({ reason }) => reason === 'unknown-values');
+  expect([code, entry.values.length > 0]).toEqual([0, changes]);
+});

@@ -13,6 +13,7 @@ import { compareText, keyText } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
 import { contentEdits, type LeafEdit } from './content-edits.ts';
 import { type ManifestEdit, manifestEdit } from './manifest-edit.ts';
+import { withMovedFiles } from './moved-inputs.ts';
 import { evidenceFirst, isSwitchEdit, touchesSchedule } from './schedule-evidence.ts';
 
 export interface ValueChange {
@@ -80,25 +81,6 @@ function toValueChange([before, after]: LeafEdit, file: string): ValueChange {
     ...(before === undefined ? {} : { before: before.value }),
     ...(after === undefined ? {} : { after: after.value }),
   };
-}
-
-/** Gives moved values files and input providers their new paths. A plugin or a failed build may depend on the paths. */
-function withMovedFiles(
-  before: UnresolvedInput | undefined,
-  after: UnresolvedInput | undefined,
-): UnresolvedInput | undefined {
-  if (before?.reason !== 'resource-set' && before?.reason !== 'remote-chart') return before;
-  const [old, fresh] = [before.content, after?.content];
-  if (!isObject(old) || !isObject(fresh)) return before;
-  const nameOf = (file: string): string => file.slice(file.lastIndexOf('/') + 1);
-  const filesOnlyIn = (one: object, other: object): readonly string[] =>
-    Object.keys(one)
-      .filter((key) => /\.(?:ya?ml|json)$/.test(key) && !(key in other))
-      .toSorted((a, b) => compareText(nameOf(a), nameOf(b)));
-  const [removed, added] = [filesOnlyIn(old, fresh), filesOnlyIn(fresh, old)];
-  if (removed.length !== added.length) return before;
-  const entries = Object.entries(old).map(([key, value]) => [added[removed.indexOf(key)] ?? key, value]);
-  return { ...before, content: Object.fromEntries(entries) };
 }
 
 /** A file with several documents is a list. If it has only one on the other side, that becomes a list too. */
