@@ -4,7 +4,8 @@ import { afterAll, beforeAll, describe, onTestFinished, test } from 'vitest';
 import { findProgram } from '#test/support/find-program.ts';
 
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
-const START_TIMEOUT = 60_000;
+/** Playwright's own limit of 30 s is too short for a large page beside other tests. */
+const ACTION_TIMEOUT = 300_000;
 
 /** Chromium does not run in its own sandbox as root. */
 function launch(executablePath: string): Promise<Browser> {
@@ -28,7 +29,7 @@ export function describeInBrowser(name: string, define: (use: () => Browser) => 
     let browser: Browser | undefined;
     beforeAll(async () => {
       browser = await launch(executable);
-    }, START_TIMEOUT);
+    });
     afterAll(async () => {
       await browser?.close();
     });
@@ -53,6 +54,7 @@ export async function open(
 ): Promise<Opened> {
   const context = await browser.newContext({ viewport: { width: 1400, height: 900 }, ...options });
   onTestFinished(() => context.close());
+  context.setDefaultTimeout(ACTION_TIMEOUT);
   const page = await context.newPage();
   const requests: string[] = [];
   const complaints: string[] = [];

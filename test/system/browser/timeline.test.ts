@@ -281,12 +281,12 @@ describeInBrowser('the HTML timeline', (use) => {
       image.src = 'https://example.invalid/x.png';
       document.body.append(image);
     }`);
-    await page.waitForTimeout(100);
+    const violations = () => complaints.filter((text) => text.includes('Content Security Policy'));
+    await expect.poll(violations, { timeout: 60_000 }).toHaveLength(3);
     expect(await page.evaluate('globalThis.planted')).toBeUndefined();
     expect(
       await page.evaluate('getComputedStyle(document.body.lastElementChild.previousElementSibling).position'),
     ).toBe('static');
-    expect(complaints.filter((text) => text.includes('Content Security Policy'))).toHaveLength(3);
   });
 
   test('renders 500 schedules in less than 1 MB', async () => {
