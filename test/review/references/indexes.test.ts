@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { REFERENCE_RULES } from '#app/next-run/reference-rules.ts';
 import type { Manifest } from '#core/model/manifest.ts';
 import { mayBeTypoOf } from '#core/text/nearest-name.ts';
+import { peerCounter } from '#review/coverage/reference-indexes.ts';
 import { indexManifests } from '#review/merge/inventory.ts';
 import { findMistake, type Sibling } from '#review/references/absence.ts';
 import { indexDeclarations } from '#review/references/declarations.ts';
@@ -94,6 +95,26 @@ it('the peer index gives the same counts as a pass over every use', () => {
         undeclared: count(false),
         isShared: uses.some((use) => isWanted(use) && use.user.key.name !== user.key.name),
       });
+    }),
+  );
+});
+
+it("the counter of backups' targets gives the same counts as a pass over every reference", () => {
+  const anyReference = fc.record({
+    id: fc.constantFrom('a', 'b', 'c', 'd'),
+    state: fc.constantFrom('found', 'absent', 'unknown'),
+    via: fc.array(fc.record({ group: fc.constantFrom('k8up.io', 'velero.io') }), { maxLength: 1 }),
+  });
+  fc.assert(
+    fc.property(fc.array(anyReference, { minLength: 1 }), (references) => {
+      const countPeers = peerCounter(references);
+      for (const reference of references) {
+        const others = references.filter(({ id }) => id !== reference.id);
+        const ofOperator = others.filter(({ via }) => via[0]?.group === reference.via[0]?.group);
+        const peers = ofOperator.length > 0 ? ofOperator : others;
+        const count = (state) => new Set(peers.filter((one) => one.state === state).map(({ id }) => id)).size;
+        expect(countPeers(reference)).toEqual({ declared: count('found'), undeclared: count('absent') });
+      }
     }),
   );
 });
