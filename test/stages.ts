@@ -57,7 +57,7 @@ export const ONLY_LONG = files(
   'cluster/disaster/guides',
   'cluster/{bad-day/*,soak/*,built-in-controller,faults}',
   'compatibility/{backups,recordings}.slow',
-  'review/merge/observed.slow',
+  '{backups/driver/year,explain/simulation/oracle,review/merge/observed,tools/build/install}.slow',
   'system/{image/image.slow,pull-request/pull-request,scenarios/replay.slow}',
 );
 

@@ -19,6 +19,7 @@ import {
   released,
   unpacked,
 } from './interfaces.ts';
+import { testedReleases } from './tested-releases.ts';
 import { brokenTypes, exportedShapes } from './types.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
@@ -93,7 +94,9 @@ for (const release of RELEASES.slice(3)) {
     currentShapes ??= exportedShapes(join(ROOT, 'src/index.ts'));
     expect(brokenTypes(unpacked(`${release}/types`), await currentShapes)).toEqual([]);
   });
+}
 
+for (const release of testedReleases(RELEASES[3])) {
   for (const { name, manifests, outputs } of unpacked(`${release}/examples`))
     test(`each command keeps its JSON on the example ${name} of ${release}`, async () => {
       const current = await exampleFacts(manifests, Object.keys(outputs));
