@@ -21,13 +21,14 @@ const NOT_FAST = files('{cluster,system/browser,system/pull-request}/**/*').unio
 /** These take seconds each, because they sweep over inputs, render output or run many commands. */
 const SWEEPS = files(
   'backups/data-loss/wiped-year',
-  'backups/driver/{loss-alerts,job/pod-surroundings,job/sqlite-mount,job/work-volume}',
+  'backups/driver/{loss-alerts,waiting-commands,job/pod-surroundings,job/sqlite-mount,job/work-volume}',
   'core/mask/mask',
   'health/render/**/*',
   'health/status/recordings',
+  'kubernetes/api/totality',
   'review/coverage/{changes,recommended,references}',
   'schedules/{forecast-only,poison}',
-  'system/calendars/{edits,health}',
+  'system/calendars/{edits,health,syntax}',
 );
 
 /** `npm test`: the rules, the scenarios, and each of the three uses through the command line. */
@@ -37,7 +38,7 @@ export const QUICK = files(
   'review/{coverage,diff}/**/*',
   'app/{apply,backup-files,import,manual}/*',
   'app/tick/{clock-check,follow-up,groups,lease,orders,plan-anchor,run-tick,saved-plan,shard}',
-  'app/{history/wrong-clock,query/backup-verdicts,query/explain-retention}',
+  'app/query/{backup-verdicts,explain-retention}',
   'system/properties/{counterexamples,snapshot-counterexamples}',
   'system/{calendars,scenarios}/*',
   'system/three-uses',
