@@ -433,6 +433,14 @@ spec:
         fi
       }
 
+      privilege_advice() { # ERROR
+        local error=$1 user=${PGUSER:-USER}
+        printf 'Grant that privilege, or use another PGUSER'
+        if [[ $step = dump && $error =~ denied\ for\ (schema|table|sequence) ]]; then
+          printf '. GRANT pg_read_all_data TO "%s" lets it read all tables of the server' "${user//\"/\"\"}"
+        fi
+      }
+
       first_error() {
         local error level='(ERROR|FATAL|PANIC|error):'
         error=$(grep -aEm1 "$level" "$tmp/errors" || tail -n1 "$tmp/errors")
@@ -465,7 +473,7 @@ spec:
           'permission denied to create extension '*)
             fix="Run CREATE EXTENSION ${error##* } CASCADE in this database as a superuser, and restore again"
             ;;
-          *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
+          *'permission denied'* | *'must be '* | *'must have '*) fix=$(privilege_advice "$error") ;;
           *'version mismatch'*)
             error+=$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
             version=$(sed -nE 's/.*server version: ([0-9]+).*/\1/p' "$tmp/errors")

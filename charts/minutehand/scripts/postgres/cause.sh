@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Explains a failure that no script has explained itself, from the errors of PostgreSQL's programs.
 #
-# Reads step, $tmp/errors, LOGIN_ADVICE and the header of ./dump. Leaves nothing.
+# Reads step, $tmp/errors, PGUSER, LOGIN_ADVICE and the header of ./dump. Leaves nothing.
 
 image_advice() { # VERSION
   local version=$1
@@ -11,6 +11,15 @@ image_advice() { # VERSION
     echo "$advice, or use the chart's class postgres-$version"
   else
     echo "$advice, and pass --parameter image=postgres:$version"
+  fi
+}
+
+# Extensions such as PostGIS add schemas that the database's owner cannot read.
+privilege_advice() { # ERROR
+  local error=$1 user=${PGUSER:-USER}
+  printf 'Grant that privilege, or use another PGUSER'
+  if [[ $step = dump && $error =~ denied\ for\ (schema|table|sequence) ]]; then
+    printf '. GRANT pg_read_all_data TO "%s" lets it read all tables of the server' "${user//\"/\"\"}"
   fi
 }
 
@@ -49,7 +58,7 @@ cause() { # [SPACE that the restore needs]
     'permission denied to create extension '*)
       fix="Run CREATE EXTENSION ${error##* } CASCADE in this database as a superuser, and restore again"
       ;;
-    *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
+    *'permission denied'* | *'must be '* | *'must have '*) fix=$(privilege_advice "$error") ;;
     *'version mismatch'*)
       error+=$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
       version=$(sed -nE 's/.*server version: ([0-9]+).*/\1/p' "$tmp/errors")
