@@ -356,6 +356,8 @@ test.each([
   ['a running backup of another group', 'started', { apiGroup: 'example.org' }],
   ['a running backup in another namespace', 'started', { metadata: { namespace: 'books' } }],
   ['a terminating backup of its target', 'pending', { metadata: GONE }],
+  ['a running backup of its source, but not of its target', 'started', { into: 'carts' }],
+  ['a running backup of its target, but not of its source', 'pending', { into: 'carts', name: 'carts' }],
   ['a backup whose Job is complete', 'started', { job: jobEnd('Complete') }],
   ['a backup whose Job has failed', 'started', { job: jobEnd('Failed') }],
   [
@@ -365,13 +367,14 @@ test.each([
   ],
 ])(
   'beside %s, a RestoreJob is %s',
-  (_title, state, { job = {}, annotations = {}, metadata = {}, ...reference }) => {
+  (_title, state, { job = {}, annotations = {}, metadata = {}, into = undefined, ...reference }) => {
     const spec = {
       applicationRef: { kind: 'Redis', name: 'sessions', ...reference },
       backupClassName: 'silver',
     };
+    const target = into && { targetApplicationRef: { kind: 'Redis', name: into } };
     const objects = [
-      restoreJob({}, { metadata: { annotations } }),
+      restoreJob({}, { metadata: { annotations }, spec: { backupRef: { name: 'nightly-1' }, ...target } }),
       ...READY,
       backupJob(jobCreatedStatus(), { spec, metadata }),
       batchJob(job, { metadata }),
