@@ -167,7 +167,7 @@ async function runTick(
         ...style,
         shard,
         dryRun: dryRun === 'server',
-        isDirectory: store.kind === 'directory',
+        stateDirectory: store.kind === 'directory' ? store.state : undefined,
       }),
     );
   const problems =

@@ -15,13 +15,13 @@ import { type ApplyTextOptions, applyReportText, SERVER_DRY_RUN_FOOTER } from '#
 import { lagText } from '#render/plan/lag-text.ts';
 import { type PlanTextOptions, type PlanView, planText } from '#render/plan/plan-text.ts';
 import { quietText } from '#render/plan/quiet-text.ts';
+import { escapeText } from '#render/text/escape-text.ts';
 import { present, printResult } from './present.ts';
 
 type TickTextOptions = PlanTextOptions &
   ApplyTextOptions & {
     readonly shard?: Shard | undefined;
-    /** The tick used a state directory. */
-    readonly isDirectory?: boolean;
+    readonly stateDirectory?: string | undefined;
   };
 
 function tickText(plan: PlanView, report: ApplyReport, options: TickTextOptions): string {
@@ -39,9 +39,9 @@ function shardLine(shard: Shard | undefined): string {
 }
 
 /** A user of kubectl expects -f to apply the manifests to the cluster. */
-function directoryLine(report: ApplyReport, { isDirectory }: TickTextOptions): string {
-  const hasWritten = isDirectory && countApplied(report).done > 0;
-  return hasWritten ? 'This tick wrote to the state directory, and not to a cluster.\n' : '';
+function directoryLine(report: ApplyReport, { stateDirectory }: TickTextOptions): string {
+  if (stateDirectory === undefined || countApplied(report).done === 0) return '';
+  return `This tick wrote to the directory ${escapeText(stateDirectory)}, and not to a cluster.\n`;
 }
 
 /** Summarizes pruning. The diagnostics list the objects. */

@@ -38,7 +38,7 @@ describe('reconcile', () => {
     expect(stdout).toContain('fired  EtcdDefragPolicy vault-a/nightly (StampedRun)');
     expect(stdout).toContain('+ create        EtcdDefrag vault-a/nightly-1781060400');
     expect(stdout).toMatch(
-      /\n3 changes applied\.\nThis tick wrote to the state directory, and not to a cluster\.\n$/,
+      /\n3 changes applied\.\nThis tick wrote to the directory state, and not to a cluster\.\n$/,
     );
     const group = 'state/etcd-operator.cozystack.io';
     expect(Object.keys(await stateOf(cwd))).toEqual([
