@@ -176,7 +176,7 @@ function refusedWipe(owner: Manifest, sides: Sides): SyncFailure | undefined {
   if (!why) return undefined;
   return {
     what: `Argo CD refuses to sync, because ${why}`,
-    fix: 'remove the Application, or set allowEmpty: true',
+    fix: 'check its path; to delete its objects, remove the Application or set allowEmpty: true',
   };
 }
 
