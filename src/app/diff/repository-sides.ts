@@ -16,6 +16,7 @@ import { isRepositoryError, type UnresolvedInput } from '#core/model/unresolved.
 import { keyId } from '#core/object/key.ts';
 import { lazy } from '#core/object/memoized.ts';
 import type { ResourceType } from '#core/object/resource.ts';
+import { withPartialChanges } from '#review/diff/compare/partial-changes.ts';
 import {
   byEvidence,
   type UnresolvedChange,
@@ -235,11 +236,8 @@ export async function repositorySides(
       unresolvedRenders.length === 0 ? [] : objects.filter((one) => !one.isSchedule);
     const [old = [], fresh = []] = changedReferents([referentsIn(a), referentsIn(b)], unresolvedRenders);
     const partial = unresolvedChanges(a.partlyRendered ?? [], b.partlyRendered ?? []);
-    return [
-      ...unresolvedChanges(a.unresolved, b.unresolved),
-      ...unresolvedChanges(old, fresh),
-      ...partial.map((one) => ({ ...one, isPartlyRendered: true })),
-    ];
+    const unrendered = unresolvedChanges(a.unresolved, b.unresolved);
+    return [...withPartialChanges(unrendered, partial), ...unresolvedChanges(old, fresh)];
   };
   const { trials = [], problems = [], scheduleValues = [] } = after.changedFiles ?? {};
   const uncompared = whole.map((pair, index) =>

@@ -107,6 +107,30 @@ it.each<[string, Files, Files]>([
   expect(unresolved).toContainEqual(expect.objectContaining({ reason: 'unknown-values' }));
 });
 
+function withMissingDependency(values: object): Files {
+  const dependencies = [{ name: 'db', version: '1.0.0', repository: 'https://charts.example.invalid' }];
+  const chart = { apiVersion: 'v2', name: 'shop', version: '1.0.0', dependencies };
+  return { ...withArgo(values), 'chart/Chart.yaml': JSON.stringify(chart) };
+}
+
+it.each([
+  [{ db: { replicas: 2 } }, ['remote-chart']],
+  [{ db: OFF }, ['remote-chart']],
+  [{ replicas: 2 }, ['unknown-values']],
+  [{ db: { replicas: 2 }, ...OFF }, ['unknown-values', 'remote-chart']],
+])('with secret values and a missing dependency, the edit %j is listed as %j', async (values, reasons) => {
+  const { unresolved } = await review(withMissingDependency({}), withMissingDependency(values));
+  expect(unresolved.map(({ reason }) => reason)).toEqual(reasons);
+  expect(unresolved[0].message).toContain('its secret values were left out');
+});
+
+it('a comment counts all of 30 changed keys, and JSON names 20', async () => {
+  const flags = Object.fromEntries(Array.from({ length: 30 }, (_, index) => [`flag${index}`, 1]));
+  const { unresolved, comment } = await review(withFlux({}), withFlux(flags), 'unresolved');
+  expect(unresolved[0].keys).toHaveLength(20);
+  expect(await comment()).toContain('and 10 more');
+});
+
 it('an unchanged release with secret values is not listed', async () => {
   expect(await review(withFlux({}), withFlux({}), 'unresolved')).toMatchObject({ code: 0, unresolved: [] });
 });

@@ -33,7 +33,7 @@ export interface UnresolvedChange extends Unresolved {
   readonly switches?: readonly ValueChange[];
   /** It is a release that was rendered and compared without its secret values. */
   readonly isPartlyRendered?: boolean;
-  /** The first keys that differ, if the entry exists on both sides. */
+  /** The keys that differ, if the entry exists on both sides. Those that concern a schedule come first. */
   readonly keys: readonly string[];
   /** There is evidence that the change touches a schedule. */
   readonly touchesSchedule: boolean;
@@ -50,8 +50,6 @@ export interface UnresolvedChange extends Unresolved {
   /** Set for a schedule that is not forecast, because of its kind or because nothing deploys it. */
   readonly edit?: ManifestEdit;
 }
-
-const MAX_KEYS = 20;
 
 const IMAGE =
   /(?:image|imageTag|imageName|images?(?:\[[^\]]*\])?\.(?:tag|digest|repository|registry|newTag|newName))$/i;
@@ -118,7 +116,7 @@ function relevantEdits(
 }
 
 function keysOf(edits: readonly LeafEdit[], file: string): readonly string[] {
-  return [...new Set(edits.map((edit) => toValueChange(edit, file).path))].slice(0, MAX_KEYS);
+  return [...new Set(edits.map((edit) => toValueChange(edit, file).path))];
 }
 
 /** Other inputs, such as a chart's values, are not objects, and can have secrets under any name. */

@@ -13,6 +13,8 @@ import type { Diff, ReferentDiff, ScheduleDiff, Tripped } from '#review/diff/dif
 import { isRelevant } from '#review/diff/relevance.ts';
 import type { DiffDocument, ScheduleDiffDocument } from './diff-schema.ts';
 
+const MAX_KEYS = 20;
+
 function toFiring({ slot, until }: Firing): ScheduleDiffDocument['firings']['added'][number] {
   return omitUndefined({ slot: formatInstant(slot), until: formatIfSet(until) });
 }
@@ -113,7 +115,7 @@ export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): D
         change,
         versionOnly,
         values,
-        keys,
+        keys: keys.slice(0, MAX_KEYS),
         touchesSchedule,
         object,
       });

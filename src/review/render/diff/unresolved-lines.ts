@@ -11,6 +11,7 @@ import { showsSchedule, tripsGuard } from '#review/diff/relevance.ts';
 
 const MAX_VALUES = 20;
 const MAX_KEYS = 5;
+const MAX_KEYS_OF_GUARD = 20;
 
 export interface UnresolvedLine {
   readonly place?: string;
@@ -54,7 +55,7 @@ function detailsOf(one: UnresolvedChange, isTripped: boolean): readonly string[]
   const shown = new Set([...values, ...switches].map(({ path }) => path));
   const keys = one.keys.filter((key) => !shown.has(key)).map((key) => key.replace(/^spec\.values\./, ''));
   if (keys.length === 0) return lines;
-  return [...lines, `changed: ${listed(keys, isTripped ? keys.length : MAX_KEYS)}`];
+  return [...lines, `changed: ${listed(keys, isTripped ? MAX_KEYS_OF_GUARD : MAX_KEYS)}`];
 }
 
 function lineOf(one: UnresolvedChange, tripped: readonly Tripped[]): UnresolvedLine {

@@ -62,7 +62,7 @@ export function describePartialRender(
   return {
     id: idOf(parent),
     reason: 'unknown-values',
-    message: `it was rendered, but its secret values were left out: ${omitted.description}`,
+    message: `its secret values were left out of the comparison: ${omitted.description}`,
     content: recordedInputs(scope.inputs, scope),
     owner: parent,
     omissionId: omissionIdOf(parent, omitted),
