@@ -36,6 +36,8 @@ const CLUSTER_SCOPED = [
 ];
 /** The roles allow only lists of these, and one list serves all schedules of a namespace. */
 const LISTED = [PERSISTENT_VOLUME_CLAIM, SERVICE];
+/** An account may never be allowed to read these, so a later check would see no more. */
+const OPTIONAL_KINDS = ['ConfigMap', NAMESPACE.kind];
 
 export interface LiveReader {
   /** Answers from what has been read, and notes the rest. */
@@ -45,6 +47,8 @@ export interface LiveReader {
   readonly read: () => Promise<void>;
   /** The kinds of the needed objects that could not be read. */
   readonly unreadKinds: ReadonlySet<string>;
+  /** How often `live` has answered with a read that had failed. */
+  readonly failedAnswers: () => number;
   /** Whether the limit has left lookups unread. */
   readonly isExhausted: () => boolean;
 }
@@ -95,7 +99,9 @@ async function readObject(
 export function liveReader(store: Store, limit = Number.POSITIVE_INFINITY): LiveReader {
   const wanted: (readonly [id: string, pending: PendingRead])[] = [];
   const unreadKinds = new Set<string>();
+  const failedIds = new Set<string>();
   let left = limit;
+  let failedAnswers = 0;
   function deferred<Reference, Value>(
     idOf: (one: Reference) => string,
     listOf: (one: Reference) => LabelledReference | undefined,
@@ -106,6 +112,7 @@ export function liveReader(store: Store, limit = Number.POSITIVE_INFINITY): Live
     return (reference) => {
       const id = idOf(reference);
       const value = known.get(id);
+      if (failedIds.has(id)) failedAnswers += 1;
       if (value !== undefined) return value;
       const fill = async (): Promise<unknown> => known.set(id, await read(reference));
       if (left >= 0) wanted.push([id, { list: listOf(reference), read: fill }]);
@@ -115,15 +122,25 @@ export function liveReader(store: Store, limit = Number.POSITIVE_INFINITY): Live
   const lists = sharedLists(store);
   const objectId = (one: LiveReference): string =>
     `${typeId(one)} ${one.namespace}/${one.name} ${one.isMetadataOnly === true}`;
-  const live: Live = {
-    object: deferred(objectId, listFor, NO_LIVE_READS.object, async (one) => {
-      const found = await readObject(store, lists, one);
-      // A namespace only adds a rule, as a quota does. No run names it.
-      if (found.state === 'failed' && one.kind !== NAMESPACE.kind) unreadKinds.add(one.kind);
+  const object = deferred(objectId, listFor, NO_LIVE_READS.object, async (one) => {
+    const found = await readObject(store, lists, one);
+    if (found.state !== 'failed') return found;
+    // A namespace only adds a rule, as a quota does. No run names it.
+    if (one.kind !== NAMESPACE.kind) unreadKinds.add(one.kind);
+    if (!OPTIONAL_KINDS.includes(one.kind)) failedIds.add(objectId(one));
+    return found;
+  });
+  const labelled = deferred(
+    searchId,
+    (one) => one,
+    NO_LIVE_READS.labelled,
+    async (one) => {
+      const found = await lists.list(one);
+      if (found.state === 'unreadable') failedIds.add(searchId(one));
       return found;
-    }),
-    labelled: deferred(searchId, (one) => one, NO_LIVE_READS.labelled, lists.list),
-  };
+    },
+  );
+  const live: Live = { object, labelled };
   const read = async (): Promise<void> => {
     const all = [...new Map(wanted.splice(0)).values()];
     const allowed = all.slice(0, Math.max(0, left));
@@ -131,5 +148,12 @@ export function liveReader(store: Store, limit = Number.POSITIVE_INFINITY): Live
     lists.expect(allowed.flatMap(({ list }) => list ?? []));
     await mapLimited(allowed, AT_ONCE, (one) => one.read());
   };
-  return { live, pending: () => wanted.length, read, unreadKinds, isExhausted: () => left < 0 };
+  return {
+    live,
+    pending: () => wanted.length,
+    read,
+    unreadKinds,
+    failedAnswers: () => failedAnswers,
+    isExhausted: () => left < 0,
+  };
 }

@@ -157,18 +157,23 @@ export async function readNextRuns(
       return { entry, id: keyId(keyOf(object)), depth: depthOf?.(object) ?? 'job' };
     });
   const problems = new Map<string, readonly StartProblem[]>();
+  // A failed read can hide a doubt. If that check counted as complete, the next one would take the doubt for new.
+  const withFailedRead = new Set<string>();
   const reuse = rehearsalCache(reader);
   for (let open = checks; open.length > 0; ) {
     open = open.filter(({ entry, id, depth }) => {
       const asked = reader.pending();
+      const failed = reader.failedAnswers();
       problems.set(id, problemsOf(entry, depth));
+      if (reader.failedAnswers() > failed) withFailedRead.add(id);
       return reader.pending() > asked;
     });
     await reader.read();
     const rendered = open.flatMap(({ entry, depth }) => (depth === 'job' && entry.decision ? entry : []));
     inputs.job = { ...thorough, reuse, ...(await loadTemplatesFor(rendered, drivers)) };
   }
-  const complete = reader.isExhausted() ? [] : checks.filter(({ depth }) => depth === 'job');
+  const thoroughChecks = reader.isExhausted() ? [] : checks.filter(({ depth }) => depth === 'job');
+  const complete = thoroughChecks.filter(({ id }) => !withFailedRead.has(id));
   const isCommandOnFiles = references !== undefined && ownScheduler === undefined;
   const suspected = isCommandOnFiles
     ? await suspectedReferences(active, { ...quick, references, objects: declared.objects })

@@ -42,6 +42,32 @@ describe('a Plan that has succeeded', () => {
     expect((await cluster.tick(later(1))).health).toEqual({ pa: 'unknown' });
   });
 
+  test.each(['services', 'statefulsets'])(
+    'stays uncertain without its Service, after a first tick that could not read %s',
+    async (resource) => {
+      const forbidden = [resource];
+      const cluster = await clusterWith(objects, { config, forbidden });
+      await cluster.tick(NOW);
+      forbidden.pop();
+      expect((await cluster.tick(later(28))).health).toEqual({ pa: 'unknown' });
+    },
+  );
+
+  test.each(['services', 'statefulsets'])(
+    'stays healthy with the host in its Secret, after a tick that could not read %s',
+    async (resource) => {
+      const forbidden = [];
+      const cluster = await clusterWith(objects, { config, forbidden });
+      await cluster.tick(NOW);
+      succeedAt(cluster, later(1));
+      expect((await cluster.tick(later(2))).health).toEqual({ pa: 'healthy' });
+      forbidden.push(resource);
+      await cluster.tick(later(13));
+      forbidden.pop();
+      expect((await cluster.tick(later(28))).health).toEqual({ pa: 'healthy' });
+    },
+  );
+
   test('is misconfigured once a tick sees its Service go, until the Service returns', async () => {
     const cluster = await clusterWith([...objects, service], { config });
     expect((await cluster.tick(NOW)).health).toEqual({ pa: 'healthy' });
