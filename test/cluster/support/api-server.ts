@@ -54,6 +54,8 @@ export interface ApiServer extends Endpoint {
 }
 
 const ADMISSION_PLUGIN = 'OwnerReferencesPermissionEnforcement';
+/** On a busy machine, a file of the long stage can use one token for over an hour. */
+const TOKEN_SECONDS = 24 * 3600;
 
 function flagsOf({
   ownerReferencesPermissionEnforcement = false,
@@ -72,7 +74,11 @@ function flagsOf({
 async function requestToken(server: Endpoint, namespace: string, serviceAccount: string): Promise<string> {
   const path = `/api/v1/namespaces/${namespace}/serviceaccounts/${serviceAccount}/token`;
   const { status, body, text } = await request(server, 'POST', path, {
-    body: { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', spec: { expirationSeconds: 3600 } },
+    body: {
+      apiVersion: 'authentication.k8s.io/v1',
+      kind: 'TokenRequest',
+      spec: { expirationSeconds: TOKEN_SECONDS },
+    },
   });
   const token = (body.status as { readonly token?: string } | undefined)?.token;
   if (status !== 201 || token === undefined) throw new Error(`no token for ${serviceAccount}: ${text}`);
