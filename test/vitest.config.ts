@@ -3,6 +3,7 @@ import { defineConfig } from 'vitest/config';
 import { FAST, LONG_PARTS, QUICK, SLOW } from './stages.ts';
 import { ClosingLine } from './support/closing-line.ts';
 import { LongestFirst } from './support/longest-first.ts';
+import { Progress } from './support/progress.ts';
 
 // A long run selects the files that depend on test-length.ts, so importing it here would select all of them.
 const IS_LONG = process.env['MINUTEHAND_TEST'] === 'long';
@@ -67,7 +68,7 @@ export default defineConfig({
     // Each worker loads and optimises the sources again.
     maxWorkers: coresPlus(0),
     sequence: { sequencer: LongestFirst },
-    reporters: ['minimal', new ClosingLine()],
+    reporters: ['minimal', new ClosingLine(), ...(IS_LONG ? [new Progress()] : [])],
     projects: IS_LONG ? LONG_PROJECTS : USUAL_PROJECTS,
   },
 });
