@@ -68,6 +68,16 @@ describe('a Plan that has succeeded', () => {
     },
   );
 
+  test('stays healthy with an old NetworkPolicy, after a tick that could not list it', async () => {
+    const metadata = { namespace: 'lab', creationTimestamp: '2026-12-29T17:31:00Z' };
+    const policy = manifest('networking.k8s.io/v1', 'NetworkPolicy', 'closed', { podSelector: {} }, metadata);
+    const forbidden = ['networkpolicies'];
+    const cluster = await clusterWith([...objects, service, policy], { config, forbidden });
+    await cluster.tick(NOW);
+    forbidden.pop();
+    expect((await cluster.tick(later(28))).health).toEqual({ pa: 'healthy' });
+  });
+
   test('is misconfigured once a tick sees its Service go, until the Service returns', async () => {
     const cluster = await clusterWith([...objects, service], { config });
     expect((await cluster.tick(NOW)).health).toEqual({ pa: 'healthy' });
