@@ -243,6 +243,25 @@ const FAULTS = [
   { state: 'crashBefore' },
 ] as const;
 
+test.each(FAULTS)(
+  'in a large cluster, $state at any write of a start leaves one backup running',
+  async (fault) => {
+    for (const write of [1, 2, 3, 4, 5, 6]) {
+      const site = new QueueCluster(1, {
+        'a/first': FIRST_TICK,
+        'a/two': '32 0 * * *',
+        'a/three': '32 0 * * *',
+      });
+      site.store = largeStore(site.store);
+      site.intercept = () => (site.writes === write ? fault : undefined);
+      await site.tick();
+      site.intercept = undefined;
+      await site.tick();
+      expect(site.running(), `write ${write}`).toEqual(['a backup']);
+    }
+  },
+);
+
 const histories = fc.record({
   limit: fc.integer({ min: 1, max: 3 }),
   plans: fc.array(fc.tuple(fc.constantFrom('a', 'b', 'c', 'd'), fc.nat(5)), { minLength: 3, maxLength: 7 }),

@@ -75,8 +75,10 @@ function runningBackup(object: KubeObject, input: OrderInput): Holder | undefine
   const order = orderOf(BACKUP_ORDER, { object }, input);
   const found = findJob(order, input);
   const isRunning = found.state === 'own' && found.pinned !== undefined && !hasEnded(found.job);
-  const mayBeRunning =
-    found.state === 'unreadable' && wasJobCreated(order) && readyReasonOf(object) !== BACKUP_REJECTED;
+  // After an interrupted start, the status lacks the Job. A follow-up learns of it from the tick's first decision.
+  const wasFoundEarlier = input.settings.earlierOrders?.get(keyId(keyOf(object)))?.state === 'running';
+  const isRecorded = wasJobCreated(order) && readyReasonOf(object) !== BACKUP_REJECTED;
+  const mayBeRunning = found.state === 'unreadable' && (isRecorded || wasFoundEarlier);
   if (!isRunning && !mayBeRunning) return undefined;
   const holder = { object, since: startedAt(order) ?? input.now, cause: storedCause(order) };
   return unlessUnstarted(holder, isRunning ? found.job : undefined, input);
