@@ -99,9 +99,16 @@ test('a history in which any one value is replaced is rejected or can be summari
       const text =
         valid.slice(0, place.index) + JSON.stringify(value) + valid.slice(place.index + place[0].length);
       const history = unpackHistory(JSON.parse(text));
-      if (history === undefined) rejected += 1;
-      else expect(summarize(history)?.slots).toHaveLength(3);
+      if (history === undefined) {
+        rejected += 1;
+        return;
+      }
+      const [{ records, since }] = history.series;
+      expect(records).toHaveLength(3);
+      // A replaced time can be valid. The summary then omits the slots before the series' start.
+      expect(summarize(history)?.slots).toEqual(records.filter((one) => one.isManual || one.slot >= since));
     }),
+    { examples: places.map((place) => [place, null]) },
   );
   expect(rejected).toBeGreaterThan(20);
 });
