@@ -1,5 +1,6 @@
 /** `npm run test:long -- [PART...]`. Without a name, all parts run. */
 
+import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { execa } from 'execa';
 import { FAST, LONG_PARTS, ONLY_LONG, QUICK, SCRIPT_TESTS, SLOW } from './stages.ts';
@@ -16,10 +17,15 @@ const properties = [...QUICK, ...FAST, ...SLOW].filter(getsNewSeeds);
 // `vitest related` runs these files and their importers. Any other file would only repeat `.ci/run`.
 const related = [...ONLY_LONG, ...SCRIPT_TESTS, ...properties, 'support/test-length.ts'];
 
+const seed = process.env['MINUTEHAND_SEED'] ?? String(randomInt(2 ** 31));
+console.log(`This run uses MINUTEHAND_SEED=${seed}.`);
+
 const args = [...related.map((file) => `test/${file}`), ...parts.map((part) => `--project=${part}`)];
 const { exitCode } = await execa('vitest', ['related', '--run', '--config=test/vitest.config.ts', ...args], {
-  env: { MINUTEHAND_TEST: 'long' },
+  env: { MINUTEHAND_TEST: 'long', MINUTEHAND_SEED: seed },
   stdio: 'inherit',
   reject: false,
 });
+if (exitCode !== 0)
+  console.error(`To repeat one file: MINUTEHAND_SEED=${seed} MINUTEHAND_TEST=long npm run test:all -- PATH`);
 process.exitCode = exitCode ?? 1;

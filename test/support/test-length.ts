@@ -1,4 +1,4 @@
-/** `MINUTEHAND_TEST=long` (`npm run test:long`) adds the further cases of a file, plays whole matrices, and searches with new seeds. */
+/** `MINUTEHAND_TEST=long` (`npm run test:long`) adds the further cases of a file, plays whole matrices, and gives the properties more runs. */
 export const IS_LONG = process.env['MINUTEHAND_TEST'] === 'long';
 
 /** The cases that every run has, and in a long run also their repetitions: further versions, seeds or cells. */

@@ -7,6 +7,7 @@ import type { DiffDocument } from '#review/diff/documents/diff-schema.ts';
 import { type Files, manifest, NOW, release } from '#test/review/repository/support.ts';
 import { cronJob } from '#test/support/repository-files.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
+import { SEED } from '#test/support/seed.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { changeNames, loadChange, runChange } from './diff-case.ts';
 
@@ -74,8 +75,7 @@ function verdictOf({ code, stdout }: CliResult) {
 
 /** The seed differs between fixtures, so one run of each tries many placements. */
 function seeded(index: number) {
-  const { seed = Date.now() } = fc.readConfigureGlobal();
-  return { ...ONCE, seed: seed + index };
+  return { ...ONCE, seed: SEED + index };
 }
 
 test.each(changeNames().map((name, index) => [name, index] as const))(

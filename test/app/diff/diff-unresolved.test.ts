@@ -163,7 +163,7 @@ describe('a problem on both sides', () => {
       const tree: Files = Object.assign({}, ...chosen);
       expect(await diff(tree, tree, '--detailed-exitcode')).toMatchObject({ code: 0, broken: [] });
     });
-    await fc.assert(property, { seed: 1, numRuns: 40, examples: parts.map((part): [Files[]] => [[part]]) });
+    await fc.assert(property, { numRuns: 40, examples: parts.map((part): [Files[]] => [[part]]) });
   });
 });
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
+import { SEED } from '#test/support/seed.ts';
 import { quarters, reportText } from './report.ts';
 import { runSoak, type SoakOptions } from './soak.ts';
 
-const SEED = Number(process.env['MINUTEHAND_SEED'] ?? 20_260_610);
 const SIZE = { schedules: 2000, minutely: 1, seconds: 600, edits: 12, outages: 0.02 };
 /** The allowed growth from the first quarter to the last. A leak would exceed it by far. */
 const FLAT = 1.25;

@@ -27,7 +27,7 @@ describe('converting a name to a label value', () => {
         expect(value.length).toBeLessThanOrEqual(63);
         expect(value).toMatch(/^[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?$/);
       }),
-      { seed: 20_260_610, numRuns: 500 },
+      { numRuns: 500 },
     );
   });
 });

@@ -224,6 +224,6 @@ test('GFS retention matches a luxon-based reference implementation on random inp
     fc.property(rules, lists, (rule, items) => {
       expect(shown(rule, items)).toEqual(expected(rule, items));
     }),
-    { seed: 20_260_610, numRuns: 300 * RANDOM_FACTOR },
+    { numRuns: 300 * RANDOM_FACTOR },
   );
 });

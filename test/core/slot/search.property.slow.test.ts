@@ -9,7 +9,6 @@ import { expressions, fixedTimes, instants, zones } from './support/arbitraries.
 import { compiled } from './support/compiled.ts';
 import { bruteForce, bruteForceSafe, oracleOffset } from './support/oracle.ts';
 
-const SEED = 20_261_129;
 const HOUR = 3600;
 const YEAR = 366 * 24 * HOUR;
 /** The number of zones whose clock changes are all searched. */
@@ -40,7 +39,7 @@ describe('the slot search compared with brute force', () => {
           changes++;
         }
       }),
-      { numRuns: ZONES, seed: SEED },
+      { numRuns: ZONES },
     );
     expect(changes).toBeGreaterThan(25 * ZONES);
   });
@@ -65,7 +64,7 @@ describe('the slot search compared with brute force', () => {
           }
         }
       }),
-      { numRuns: ZONES / 2, seed: SEED },
+      { numRuns: ZONES / 2 },
     );
   });
 
@@ -79,7 +78,7 @@ describe('the slot search compared with brute force', () => {
         expect(enumerateSlots(timing, instant(from - 1), instant(end - 1), 600_000)).toEqual(wanted);
         expect(countBetween(timing, instant(from - 1), instant(end - 1))).toBe(wanted.length);
       }),
-      { numRuns: IS_LONG ? 12 : 4, seed: SEED },
+      { numRuns: IS_LONG ? 12 : 4 },
     );
   });
 });
@@ -104,7 +103,7 @@ describe('forward search, backward search and counting', () => {
         expect(firstAfter(timing, instant(previous - 1))).toBe(previous);
         expect(firstAfter(timing, previous)).toBe(next);
       }),
-      { numRuns: 3000, seed: SEED },
+      { numRuns: 3000 },
     );
   });
 
@@ -139,7 +138,7 @@ describe('forward search, backward search and counting', () => {
           }
         },
       ),
-      { numRuns: 40, seed: SEED },
+      { numRuns: 40 },
     );
   });
 
@@ -157,7 +156,7 @@ describe('forward search, backward search and counting', () => {
         expect(enumerateSlots(timing, instant(now), end, 3)).toEqual(all.slice(0, 3));
         expect(all).toEqual(all.toSorted((a, b) => a - b));
       }),
-      { numRuns: 400, seed: SEED },
+      { numRuns: 400 },
     );
   });
 });
@@ -188,7 +187,7 @@ describe('the slot search compared with cron-parser', () => {
           slot: nextBySegments(expression, zone, now),
         });
       }),
-      { numRuns: 600, seed: SEED },
+      { numRuns: 600 },
     );
   });
 });

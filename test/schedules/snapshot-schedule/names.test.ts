@@ -291,7 +291,7 @@ function identity({ schedule, policy, slot, claim, repository }: RunNameParts): 
   return JSON.stringify([owner, slot, claim?.namespace, claim?.name, repository?.key]);
 }
 
-const RUNS = { seed: 20_260_610, numRuns: 200 * RANDOM_FACTOR };
+const RUNS = { numRuns: 200 * RANDOM_FACTOR };
 
 describe('Snapshot names for random valid input', () => {
   test('are valid, deterministic and at most 63 characters long', () => {

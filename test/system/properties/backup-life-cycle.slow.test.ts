@@ -110,7 +110,7 @@ test('random histories lose no data, replay no restore and leave no orphan', {
     expect(site.orphans()).toEqual([]);
     expect(pinned.filter((name) => !site.bucket.has(name))).toEqual([]);
   });
-  await fc.assert(property, { numRuns: 10 * RANDOM_FACTOR, seed: 1, endOnFailure: true });
+  await fc.assert(property, { numRuns: 10 * RANDOM_FACTOR, endOnFailure: true });
 });
 
 test('a year with failures and restores ends with a bounded number of objects and no orphan', async () => {

@@ -29,5 +29,5 @@ test('shareValues never changes the value', () => {
     deduplicateInPlace(value, JSON.parse(b));
     expect(value).toEqual(JSON.parse(a));
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  fc.assert(property, { numRuns: 500 });
 });

@@ -1,7 +1,5 @@
+import { SEED } from '#test/support/seed.ts';
 import { RANDOM_FACTOR } from '#test/support/test-length.ts';
-
-/** The fixed seed of all property tests, so that failures are reproducible. */
-const SEED = 20_260_610;
 
 /** Runs of each property in a short test run. */
 export const RUNS = {
@@ -35,7 +33,7 @@ export function propertyOptions(property: keyof typeof RUNS): {
   readonly numRuns: number;
 } {
   return {
-    seed: Number(process.env['MINUTEHAND_SEED'] ?? SEED),
+    seed: SEED,
     numRuns: RUNS[property] * RANDOM_FACTOR,
   };
 }
