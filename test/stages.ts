@@ -64,7 +64,7 @@ export const ONLY_LONG = files(
 
 export const SLOW = NOT_FAST.difference(ONLY_LONG);
 
-/** Every test of an engine's scripts. The shared scripts and the classes of several engines are in `storage`. */
+/** The tests of one engine's scripts. The shared scripts and the classes of several engines are in `storage`. */
 const SCRIPT_PARTS = {
   postgres: files('system/strategies/**/{postgres,timescale}*', 'cluster/backups/major-upgrade'),
   mysql: files('{system/strategies/contract,compatibility}/{mariadb,mysql}*'),
