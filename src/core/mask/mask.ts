@@ -107,7 +107,9 @@ function maskItems(items: readonly Json[], mask: Mask, name: string): Json {
 
 /** Whether the `name` of a name/value pair marks the value as secret. A `NAME=value` string does not. */
 function isHolder(name: Json | undefined): name is string {
-  return typeof name === 'string' && isSecretName(name) && !/[=:]/.test(name);
+  if (typeof name !== 'string' || !isSecretName(name)) return false;
+  // A capture replaces a secret inside the name, so the secret's characters must not decide.
+  return !/[=:]/.test(maskText(name, newMask()));
 }
 
 /** Masks likely secrets recursively. `name` is the field that contains the value. */

@@ -60,8 +60,12 @@ describe('masking a redacted value gives the same result as masking the original
     );
   });
 
-  test('for a variable whose name itself looks like a secret assignment', () => {
-    const spec = { name: '--token=-----BEGIN KEY----- ', value: '"password": hunter2 and' };
+  test.each([
+    '--token=-----BEGIN KEY----- ',
+    'token -----BEGIN KEY----- --token=hunter2 ',
+    '-----BEGIN KEY----- --token=hunter2 ',
+  ])('for a variable with the name %j', (name) => {
+    const spec = { name, value: '"password": hunter2 and' };
     const replay = maskSecrets(redacted(spec) ?? null, newMask());
     expect(replay).toEqual(maskSecrets(spec, newMask()));
   });
