@@ -129,8 +129,12 @@ export function checkOrders(record: OrderRecord, { works }: Pick<ChangeSet, 'wor
 export function checkOrdersIdle(record: OrderRecord, { works }: Pick<ChangeSet, 'works'>): void {
   const known = new Set(record.before.filter(isOrder).map(({ metadata }) => metadata.uid));
   const isMoved = record.writes.some(({ key }) => key.kind === 'Backup' || key.kind === 'RestoreJob');
-  const left = works.find(
-    ({ uid, key, changes }) => changes.length > 0 && known.has(uid) && !(isMoved && isOrder(key)),
-  );
+  // A waiting restore reports a backup that has just started in the next tick.
+  const started = record.writes.filter(({ verb, key }) => verb === 'create' && key.kind === 'Job');
+  const seesNewBackup = ({ key, reason }: ChangeSet['works'][number]): boolean =>
+    reason === 'BackupInProgress' && started.some((write) => write.key.namespace === key.namespace);
+  const left = works
+    .filter((work) => !seesNewBackup(work))
+    .find(({ uid, key, changes }) => changes.length > 0 && known.has(uid) && !(isMoved && isOrder(key)));
   assertInvariant(left === undefined, `an idle tick would ${left?.changes[0]?.verb} for ${left?.key.name}`);
 }

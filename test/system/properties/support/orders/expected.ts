@@ -52,7 +52,7 @@ export function readyReason(order: KubeObject): unknown {
 
 /** Whether the status records that a Job was created. */
 export function isRecorded(order: KubeObject): boolean {
-  return ['JobCreated', 'JobSuspended'].includes(String(readyReason(order)));
+  return ['JobCreated', 'JobSuspended', 'BackupCreateRejected'].includes(String(readyReason(order)));
 }
 
 export function jobEnd(job: KubeObject): 'Complete' | 'Failed' | undefined {
