@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { Parser, parseAllDocuments } from 'yaml';
 import type { DiffDocument } from '#review/diff/documents/diff-schema.ts';
 import { type Files, manifest, NOW, release } from '#test/review/repository/support.ts';
+import { HELM } from '#test/support/helm.ts';
 import { cronJob } from '#test/support/repository-files.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { SEED } from '#test/support/seed.ts';
@@ -107,8 +108,8 @@ async function repositoryVerdict(files: Files) {
   return verdictOf(await runMinutehand(argv, { cwd }));
 }
 
-test.each(readdirSync(REPOSITORIES).map((name, index) => [name, index] as const))(
-  'comments change no verdict in the repository %s',
+test.skipIf(!HELM).each(readdirSync(REPOSITORIES).map((name, index) => [name, index] as const))(
+  'comments change no verdict in the repository %s (needs helm)',
   async (name, index) => {
     const files = filesOf(join(REPOSITORIES, name));
     const expected = await repositoryVerdict(files);
