@@ -129,7 +129,7 @@ export function checkOrders(record: OrderRecord, { works }: Pick<ChangeSet, 'wor
 export function checkOrdersIdle(record: OrderRecord, { works }: Pick<ChangeSet, 'works'>): void {
   const known = new Set(record.before.filter(isOrder).map(({ metadata }) => metadata.uid));
   const isMoved = record.writes.some(({ key }) => key.kind === 'Backup' || key.kind === 'RestoreJob');
-  // A waiting restore reports a backup that has just started in the next tick.
+  // If this tick starts a backup, a waiting restore reports it one tick later.
   const started = record.writes.filter(({ verb, key }) => verb === 'create' && key.kind === 'Job');
   const seesNewBackup = ({ key, reason }: ChangeSet['works'][number]): boolean =>
     reason === 'BackupInProgress' && started.some((write) => write.key.namespace === key.namespace);
