@@ -88,23 +88,25 @@ export function handledUpTo({ anchor, proved }: SlotProgress): Instant {
   return proved === undefined ? anchor : instant(proved - 1);
 }
 
+/** Excludes the base slots that the pin and the anchor stand for, once the pinned slot has been passed. */
+function withoutHandledBases(timing: Timing, anchor: Instant, pin: Pin): Timing {
+  const afterPin = pin.alone ? basesAfterInstant(timing, pin.at) : basesAfterForeignSlot(timing, pin.at);
+  return anchor < pin.at ? afterPin : basesAfterForeignSlot(afterPin, anchor);
+}
+
 export function dueWindowOf(timing: Timing, progress: SlotProgress): DueWindow {
   const { anchor, pin, proved } = progress;
   if (pin === undefined) return fromAnchor(timing, handledUpTo(progress));
+  if (proved === undefined && anchor < pin.at) return fromPin(timing, pin);
+
+  const rest = withoutHandledBases(timing, anchor, pin);
+  if (proved === undefined) return fromAnchor(rest, anchor);
   // A slot that already has a run is treated as a pin, because the timing may have changed since it ran.
-  if (proved !== undefined) return fromPin(timing, { at: proved, alone: pin.at === proved && pin.alone });
-  if (anchor < pin.at) return fromPin(timing, pin);
-  return fromAnchor(
-    basesAfterForeignSlot(
-      pin.alone ? basesAfterInstant(timing, pin.at) : basesAfterForeignSlot(timing, pin.at),
-      anchor,
-    ),
-    anchor,
-  );
+  return fromPin(rest, { at: proved, alone: pin.at === proved && pin.alone });
 }
 
 /**
- * The cutoff to store with a new pin. If the jitter window is longer than the period, a base slot that was handled under
+ * The cutoff to store with a pin. If the jitter window is longer than the period, a base slot that was handled under
  * an earlier window can land after the pin, and would run again.
  * @returns undefined if no excluded base slot lands at or after the pin
  */

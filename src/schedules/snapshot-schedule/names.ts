@@ -31,6 +31,10 @@ export function slotTimestamp(slot: Instant): string {
   return formatInstant(slot).replace(/\D/g, '');
 }
 
+export function isRunName(name: string, slot: Instant): boolean {
+  return name.includes(slotTimestamp(slot));
+}
+
 /** Converts arbitrary text to a name segment without repeated dashes. */
 function slug(text: string): string {
   return text

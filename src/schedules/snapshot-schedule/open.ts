@@ -12,7 +12,7 @@ import { wasSuspended } from './conditions.ts';
 import { planSnapshots } from './fan-out.ts';
 import { isResultCounted } from './judge.ts';
 import { lanesOf } from './lanes.ts';
-import { slotTimestamp } from './names.ts';
+import { isRunName } from './names.ts';
 import { ownKeys, policyKey, readManualRun, readOther, readRun } from './observe.ts';
 import { changedPinSetting, instantOf, type ResolvedSchedule, type SlotField, slotField } from './pin.ts';
 import { baseSlotCutoff, progressOf, type ScheduleProgress } from './progress.ts';
@@ -161,7 +161,7 @@ function scheduleOf(parsed: ParsedSchedule, context: OpenContext): Schedule {
       const judgement = updatedSlotResults(object, runs);
       return (run) => isResultCounted(run, judgement);
     },
-    isRunName: (run, slot) => run.includes(slotTimestamp(slot)),
+    isRunName,
     planRuns: (slot) => planSnapshots(object, targets, referents, { slot }),
     manualRuns: (at) => planSnapshots(object, targets, referents, { slot: at, byHand: true }),
     settle: (input) => computeSnapshotScheduleStatus(input, resolved),

@@ -1,18 +1,19 @@
 import { timingOf } from '#core/decide/entry-timing.ts';
 import { allRunsExist, slotStillDue } from '#core/decide/still-due.ts';
 import type { SettledSlot, SettleInput } from '#core/kind/kind.ts';
+import { latestUnrecordedSlot } from '#core/kind/read-runs.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
-import { storedFields } from '#core/object/value-at.ts';
-import { isFinished, type Run } from '#core/run/phase.ts';
+import { memberAt, storedFields } from '#core/object/value-at.ts';
+import type { Run } from '#core/run/phase.ts';
 import type { RunPlan } from '#core/run/plan.ts';
 import type { DueSlots } from '#core/slot/decide-slot.ts';
 import { baseCutoff } from '#core/slot/due-window.ts';
 import { formatInstant, type Instant, later } from '#core/time/instant.ts';
 import { conditionsOf, firedConditions } from './conditions.ts';
 import { countSlotResults, type RecordedSlotResults } from './judge.ts';
-import { snapshotName } from './names.ts';
+import { isRunName, snapshotName } from './names.ts';
 import { instantOf, pinRecord, type ResolvedSchedule, slotField } from './pin.ts';
 
 export const STATUS_FIELDS = [
@@ -68,12 +69,33 @@ function pinMove(input: SettleInput, { needsNewPin, handedOver }: ResolvedSchedu
   }
 }
 
+function cutoffFor(
+  pin: Instant | undefined,
+  input: SettleInput,
+  { progress }: ResolvedSchedule,
+): Instant | undefined {
+  return baseCutoff(timingOf(input.decision), { ...progress, proved: input.proved }, pin);
+}
+
+/**
+ * Later slots start while a missing policy keeps the pin. If a jitter is added meanwhile, their base slots could land in the
+ * future and run again. The pin therefore stores up to when they have run.
+ */
+function keptPin(input: SettleInput, reading: ResolvedSchedule): Json | undefined {
+  const stored = memberAt(reading.schedule.status, 'nextSchedule');
+  const at = reading.progress.pin?.at;
+  if (at === undefined || !isObject(stored)) return stored;
+
+  const cutoff = cutoffFor(at, input, reading);
+  if (cutoff === undefined || cutoff <= at) return stored;
+  return { ...stored, basesAfter: formatInstant(cutoff) };
+}
+
 function nextSchedule(input: SettleInput, reading: ResolvedSchedule): Json | undefined {
-  const { status } = reading.schedule;
   const move = pinMove(input, reading);
-  if (move === 'stays') return isObject(status) ? status.nextSchedule : undefined;
-  const cutoff = baseCutoff(timingOf(input.decision), { ...reading.progress, proved: input.proved }, move.at);
-  return move.at === undefined ? undefined : pinRecord(move.at, reading.cron, reading.effective, cutoff);
+  if (move === 'stays') return keptPin(input, reading);
+  if (move.at === undefined) return undefined;
+  return pinRecord(move.at, reading.cron, reading.effective, cutoffFor(move.at, input, reading));
 }
 
 /** Returns the slot whose runs are being created, and which therefore has no result yet. */
@@ -101,23 +123,22 @@ function slotRecord(at: Instant, run: string | undefined): JsonObject {
   return { at: formatInstant(at), ...(run === undefined ? {} : { snapshotRef: { name: run } }) };
 }
 
-/** Recovers the latest slot from the runs if its status write was lost and an edit then invalidated the pin. */
-function strayFiring({ runs, now }: SettleInput, { needsNewPin }: ResolvedSchedule): Instant | undefined {
-  if (!needsNewPin) return undefined;
-  return runs
-    .filter((run) => !run.terminating || isFinished(run))
-    .map(({ slot }) => (slot !== undefined && slot <= now ? slot : undefined))
-    .reduce(later, undefined);
+/** Returns the latest slot that has runs and is neither recorded nor still due. */
+function unrecordedSlot(input: SettleInput, { schedule, progress }: ResolvedSchedule): Instant | undefined {
+  const unsettled = unsettledSlot(input);
+  if (input.proved === undefined || input.proved !== unsettled) return input.proved;
+
+  const earlierRuns = input.runs.filter(({ slot }) => slot !== unsettled);
+  return latestUnrecordedSlot({ object: schedule, anchor: progress.anchor, isRunName }, earlierRuns);
 }
 
 /** Takes the latest started slot from this tick, the existing runs or the stored status. */
 function lastSchedule(input: SettleInput, reading: ResolvedSchedule): Json | undefined {
-  const { decision, proved } = input;
+  const { decision } = input;
   const before = slotField(reading.schedule.status, 'lastSchedule');
   const recorded = instantOf(before);
   const fired = isSettled(input) && 'owed' in decision ? decision.owed?.slot : undefined;
-  const earlier = proved === unsettledSlot(input) ? undefined : (proved ?? strayFiring(input, reading));
-  const newest = later(fired, earlier);
+  const newest = later(fired, unrecordedSlot(input, reading));
   if (newest === undefined || (recorded !== undefined && newest <= recorded)) return before?.value;
   const planned = 'plan' in decision ? plannedNames(decision.plan) : [];
   const names = newest === fired ? planned : namesOf(newest, input.runs);

@@ -18,6 +18,20 @@ test.each([
   expect(dueWindowOf(JITTERED, { anchor, pin }).basesAfter).toBe(expected);
 });
 
+const LATER = firstAfter(JITTERED, START + 24 * 3600);
+
+test.each([
+  ['the pin and the anchor are slots', JITTERED.basesAfter, { at: SLOT, alone: false }, NEXT],
+  ['the pin is of an earlier timing', START, { at: START, alone: false }, START - 1],
+  ['the anchor is of an earlier timing', NEXT + 1, { at: SLOT, alone: false }, NEXT + 1],
+])(
+  'if a later slot has a run and %s, the base slots up to %s do not run again',
+  (_title, expected, pin, anchor) => {
+    const { basesAfter, first } = dueWindowOf(JITTERED, { anchor, pin, proved: LATER });
+    expect([basesAfter, first]).toEqual([expected, LATER]);
+  },
+);
+
 test.each([
   [1799, undefined, 0, 1800],
   [1800, 1800, 1, 3600],

@@ -215,6 +215,19 @@ describe('a slot that starts only some Snapshots because one policy is terminati
     expect(created(store)).toEqual(['media 03:00:00']);
   });
 
+  test('is recorded as the last slot when the next one starts, even if that status write is lost', async () => {
+    const store = storeOf(
+      leaving(DATA),
+      MEDIA,
+      schedule(NIGHTLY, SLOT - HOUR),
+      run('media', SLOT - HOUR, 'succeeded'),
+      run('media', SLOT, 'running'),
+    );
+    await tick(store, NOW);
+    expect(scheduleIn(store).status).toMatchObject({ lastSchedule: { at: timeText(SLOT - HOUR) } });
+    await expectIdle(store, NOW);
+  });
+
   test('causes no further writes, even if one run name is taken', async () => {
     const third = policyObject('third', RECIPE);
     const taken = runObject({
@@ -273,5 +286,30 @@ describe('a base slot', () => {
     expect(bases.length).toBeGreaterThan(40);
     expect(scheduleIn(store).status).not.toHaveProperty('nextSchedule.basesAfter');
     expect(bases.filter((base, index) => bases.indexOf(base) !== index)).toEqual([]);
+  });
+});
+
+describe('a jitter of more than the period that is added while a terminating policy keeps the pin', () => {
+  const plain: ScheduleSettings = { ...NIGHTLY, cron: '* * * * *', jitter: undefined };
+  const spread = { expression: plain.cron, zone: 'UTC', seed: UID, window: HOUR };
+
+  test.each([
+    { edited: 'before the pinned slot starts', minutesBefore: 0 },
+    { edited: 'after 20 slots have started', minutesBefore: 20 },
+  ])('starts no base slot twice if it is added $edited', async ({ minutesBefore }) => {
+    const store = storeOf(leaving(DATA), MEDIA, schedule(plain, SLOT));
+    for (let minute = 0; minute < minutesBefore; minute++) await tick(store, NOW + minute * MINUTE);
+    const handled = SLOT + Math.max(0, minutesBefore - 1) * MINUTE;
+
+    edit(store, { ...plain, jitter: '1h' });
+    for (let minute = minutesBefore; minute < minutesBefore + 60; minute++) {
+      await tick(store, NOW + minute * MINUTE);
+      await expectIdle(store, instant(NOW + minute * MINUTE));
+    }
+
+    const slots = createdRuns(store).map((one) => slotOf(one) ?? 0);
+    const bases = slots.filter((slot) => slot > handled).map((slot) => baseAt(spread, slot) ?? 0);
+    expect(bases.length).toBeGreaterThan(10);
+    expect(bases.filter((base) => base <= handled)).toEqual([]);
   });
 });

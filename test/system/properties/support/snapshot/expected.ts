@@ -1,6 +1,6 @@
 import type { KubeObject } from '#core/object/object.ts';
 import { secondsOf } from '#test/system/properties/support/expected.ts';
-import { type DueWindow, dueSlotsAfter, dueSlotsFrom, nextSlot, type When } from './owing.ts';
+import { baseAt, type DueWindow, dueSlotsAfter, dueSlotsFrom, nextSlot, type When } from './owing.ts';
 import { type Plan, planOf } from './plan.ts';
 import { isStale, whenOf } from './resolve.ts';
 import {
@@ -55,11 +55,11 @@ function createdAt(scene: ScheduleState): number {
 }
 
 /** The newest slot with a run of ours. A run that is deleted before it finishes does not count. */
-function provedFrom(scene: ScheduleState, anchor: number): number | undefined {
+function provedFrom(scene: ScheduleState, anchor: number, except?: number): number | undefined {
   const slots = ownRuns(scene)
     .filter((run) => isMarked(run) && !(isTerminating(run) && isUnfinished(run)))
     .flatMap((run) => slotOf(run) ?? [])
-    .filter((slot) => slot > anchor);
+    .filter((slot) => slot > anchor && slot !== except);
   return slots.length === 0 ? undefined : Math.max(...slots);
 }
 
@@ -71,14 +71,20 @@ function isFirst({ timetable, schedule }: ScheduleState): boolean {
 
 const NEVER = Number.NEGATIVE_INFINITY;
 
+/** A slot of an earlier timing stands for all base slots up to it. */
+function beyond(when: When, slot: number): When {
+  return baseAt(when, slot) === undefined ? { ...when, cutoff: Math.max(when.cutoff ?? 0, slot) } : when;
+}
+
 /** Due slots start at the pin, after the last firing, or at the newest slot that ran without being recorded. */
 function dueSlotsOf(when: When, pin: number, scene: ScheduleState): DueWindow & Pick<Due, 'proved'> {
   const { now } = scene;
   const last = recordedAt(scene.schedule, 'lastSchedule') ?? NEVER;
   const proved = provedFrom(scene, Math.max(pin - 1, last));
-  if (proved !== undefined) return { ...dueSlotsFrom(when, proved, false, now), proved };
+  const rest = last >= pin ? beyond(beyond(when, pin), last) : beyond(when, pin);
+  if (proved !== undefined) return { ...dueSlotsFrom(rest, proved, false, now), proved };
   // A clock that was set back makes no slot due a second time.
-  return { ...(last >= pin ? dueSlotsAfter(when, last, now) : dueSlotsFrom(when, pin, false, now)), proved };
+  return { ...(last >= pin ? dueSlotsAfter(rest, last, now) : dueSlotsFrom(when, pin, false, now)), proved };
 }
 
 const known = new WeakMap<ScheduleState, Due>();
@@ -256,9 +262,9 @@ export function expect(scene: ScheduleState): Expected {
     if (slot === undefined) return { verdict: 'waiting', pin: due.repins ? due.next : pin };
     return slotOutcome(scene, due, slot, keptPin(scene, due));
   })();
-  const stray =
-    due.repins && due.proved === undefined ? provedFrom(scene, Number.NEGATIVE_INFINITY) : undefined;
-  const proved = due.proved === fate.open ? undefined : (due.proved ?? stray);
+  const isOpen = due.proved !== undefined && due.proved === fate.open;
+  const anchor = (due.first ? createdAt(scene) : (pin ?? scene.now)) - 1;
+  const proved = isOpen ? provedFrom(scene, anchor, fate.open) : due.proved;
   const last = Math.max(...[recorded, proved, fate.last].filter((at) => at !== undefined));
   return {
     slot,
