@@ -16,6 +16,7 @@ import { scheduledSlotOf } from '#backups/api/scheduled-slot.ts';
 import { podsOfJob } from '#backups/driver/job/job-cause.ts';
 import { findJob, isTerminating } from '#backups/driver/job/job-state.ts';
 import { waitingSince } from '#backups/driver/job/pod-wait.ts';
+import { earlierDecision } from '#backups/driver/order/earlier-decision.ts';
 import { BACKUP_ORDER, orderOf } from '#backups/driver/order/order.ts';
 import { eventOf, orderPlan } from '#backups/driver/order/order-plan.ts';
 import { planStart, type StartableOrder } from '#backups/driver/order/start.ts';
@@ -24,7 +25,6 @@ import { SPEC_HASH_ANNOTATION } from '#backups/driver/resources.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { DriverInput, LabelledReference, OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import { sameValue } from '#core/object/canonical.ts';
-import { keyId, keyOf } from '#core/object/key.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
@@ -79,8 +79,8 @@ function hasDumpSince(other: Scheduled, slot: Instant, input: DriverInput): bool
 }
 
 /** Whether the tick's first decision, which the follow-up cannot take back, has chosen this BackupJob. */
-function wasChosenEarlier({ object }: Scheduled, { settings }: DriverInput): boolean {
-  const earlier = settings.earlierOrders?.get(keyId(keyOf(object)));
+function wasChosenEarlier({ object }: Scheduled, input: DriverInput): boolean {
+  const earlier = earlierDecision(object, input);
   return earlier?.state === 'started' || isQueueReason(earlier?.reason);
 }
 

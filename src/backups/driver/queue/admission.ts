@@ -4,11 +4,11 @@ import { backupJobMark, type QueueMark, restoreTestMark } from '#backups/api/que
 import { isQueueReason, JOB_REJECTED, readyReasonOf } from '#backups/api/ready-reasons.ts';
 import { BACKUP, BACKUP_JOB } from '#backups/api/resources.ts';
 import { scheduledSlotOf } from '#backups/api/scheduled-slot.ts';
+import { earlierDecision } from '#backups/driver/order/earlier-decision.ts';
 import { verificationOf } from '#backups/restore-test/verification.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { DriverInput, OrderInput } from '#core/kind/driver.ts';
 import { listingOf, objectsOf } from '#core/model/observed.ts';
-import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type QueueWait, RENEW_SECONDS } from '#core/run/queue-wait.ts';
 import { everyOrder, findHolders, waitBehind } from './holders.ts';
@@ -45,7 +45,7 @@ function waiterOf(object: KubeObject, { now }: DriverInput): Waiter {
 /** The waiting runs that another shard, selection or decision of this tick is responsible for. They keep their turns. */
 function otherWaiters(input: DriverInput): readonly Waiter[] {
   const isWaiting = (waiter: Waiter): boolean => {
-    const earlier = input.settings.earlierOrders?.get(keyId(keyOf(waiter.object)));
+    const earlier = earlierDecision(waiter.object, input);
     if (earlier !== undefined) return isQueueReason(earlier.reason);
     if (input.settings.isSharded && markOf(waiter.object).attempts !== undefined) return true;
     return waiter.wait !== undefined && !isAbandoned(waiter, input.now);

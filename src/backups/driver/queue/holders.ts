@@ -7,6 +7,7 @@ import { BACKUP, BACKUP_JOB, PLAN } from '#backups/api/resources.ts';
 import { causeOnBackup, readJobPods } from '#backups/driver/job/job-cause.ts';
 import { findJob } from '#backups/driver/job/job-state.ts';
 import { waitingSince } from '#backups/driver/job/pod-wait.ts';
+import { earlierDecision } from '#backups/driver/order/earlier-decision.ts';
 import { BACKUP_ORDER, orderOf } from '#backups/driver/order/order.ts';
 import { startedAt, storedCause, wasJobCreated } from '#backups/driver/order/status.ts';
 import { artifactJobsOf } from '#backups/driver/stored/artifact-job.ts';
@@ -16,7 +17,7 @@ import { testJobName, verificationOf } from '#backups/restore-test/verification.
 import type { DriverInput, LabelledReference, OrderInput } from '#core/kind/driver.ts';
 import { objectsOf } from '#core/model/observed.ts';
 import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
-import { keyId, keyOf, keyText } from '#core/object/key.ts';
+import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { memberAt } from '#core/object/value-at.ts';
@@ -76,7 +77,7 @@ function runningBackup(object: KubeObject, input: OrderInput): Holder | undefine
   const found = findJob(order, input);
   const isRunning = found.state === 'own' && found.pinned !== undefined && !hasEnded(found.job);
   // After an interrupted start, the status lacks the Job. A follow-up learns of it from the tick's first decision.
-  const wasFoundEarlier = input.settings.earlierOrders?.get(keyId(keyOf(object)))?.state === 'running';
+  const wasFoundEarlier = earlierDecision(object, input)?.state === 'running';
   const isRecorded = wasJobCreated(order) && readyReasonOf(object) !== BACKUP_REJECTED;
   const mayBeRunning = found.state === 'unreadable' && (isRecorded || wasFoundEarlier);
   if (!isRunning && !mayBeRunning) return undefined;
@@ -97,10 +98,10 @@ function runningTest(backup: KubeObject, input: OrderInput): Holder | undefined 
 }
 
 /** A follow-up has not read the Jobs that the tick's first decision created. */
-function justStarted(object: KubeObject, { settings, now }: DriverInput): Holder | undefined {
-  const earlier = settings.earlierOrders?.get(keyId(keyOf(object)));
+function justStarted(object: KubeObject, input: DriverInput): Holder | undefined {
+  const earlier = earlierDecision(object, input);
   const isLimited = earlier?.reason === BACKUP_ORDER.started || earlier?.reason === TEST_STARTED;
-  return isLimited && earlier?.state === 'started' ? { object, since: now } : undefined;
+  return isLimited && earlier?.state === 'started' ? { object, since: input.now } : undefined;
 }
 
 export function findHolders(input: OrderInput): readonly Holder[] {
