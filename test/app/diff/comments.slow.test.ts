@@ -108,10 +108,13 @@ async function repositoryVerdict(files: Files) {
   return verdictOf(await runMinutehand(argv, { cwd }));
 }
 
-test.skipIf(!HELM).each(readdirSync(REPOSITORIES).map((name, index) => [name, index] as const))(
-  'comments change no verdict in the repository %s (needs helm)',
-  async (name, index) => {
+test.for(readdirSync(REPOSITORIES).map((name, index) => [name, index] as const))(
+  'comments change no verdict in the repository %s',
+  async ([name, index], { skip }) => {
     const files = filesOf(join(REPOSITORIES, name));
+    const hasChart = Object.keys(files).some((file) => file.endsWith('/Chart.yaml'));
+    skip(hasChart && !HELM, 'needs helm');
+
     const expected = await repositoryVerdict(files);
     // A template is not YAML, so a comment in it may end up inside a value.
     const isYaml = (file: string) => /\.ya?ml$/.test(file) && !file.includes('/templates/');

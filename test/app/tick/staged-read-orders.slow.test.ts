@@ -41,23 +41,24 @@ function marks(namespace: string): JsonObject {
   };
 }
 
-const someWorld = fc
-  .tuple(
-    fc.uniqueArray(somePlan, { selector: ({ namespace }) => namespace }),
-    fc.uniqueArray(someOrder, { selector: ({ namespace, name }) => `${namespace}/${name}`, maxLength: 6 }),
-    fc.boolean(),
-  )
-  .map(([plans, orders, hasClass]): readonly KubeObject[] => [
+/** A tick finds the successful run of a fresh slot by its name, so only later ticks get a renamed copy of that run. */
+function someWorldAt(minute: number): fc.Arbitrary<readonly KubeObject[]> {
+  const somePlans = fc.uniqueArray(somePlan, { selector: ({ namespace }) => namespace });
+  const someOrders = fc.uniqueArray(someOrder, {
+    selector: ({ namespace, name }) => `${namespace}/${name}`,
+    maxLength: 6,
+  });
+  return fc.tuple(somePlans, someOrders, fc.boolean()).map(([plans, orders, hasClass]) => [
     ...plans.map(({ namespace, last, leaving }) => plan(namespace, last, leaving ? LEAVING : {})),
     ...orders.map(({ namespace, name, phase, owner, leaving, marked }) => {
-      // A tick finds the successful run of a fresh slot by its name, so a renamed copy of that run is not generated.
-      const isCopy = phase === 'Succeeded' && name !== 'nightly-29684340';
-      const metadata = { ...(leaving ? LEAVING : {}), ...(marked && !isCopy ? marks(namespace) : {}) };
+      const isFreshCopy = minute === 0 && phase === 'Succeeded' && name !== minuteRunName('nightly', SLOT);
+      const metadata = { ...(leaving ? LEAVING : {}), ...(marked && !isFreshCopy ? marks(namespace) : {}) };
       const known = { ...(phase === undefined ? {} : { phase }), ...(owner === undefined ? {} : { owner }) };
       return backupJob(namespace, name, { ...known, metadata });
     }),
     ...(hasClass ? [BACKUP_CLASS] : []),
   ]);
+}
 
 /** Wraps a store to ignore the `without` filter, like a server without field selectors. */
 function plain(inner: Store): Store {
@@ -72,8 +73,9 @@ describe('generated Plans and BackupJobs', () => {
     'get the same decisions from staged and full reads, with or without server-side filtering',
     async () => {
       const minutes = fc.integer({ min: 0, max: 60 });
+      const worlds = minutes.chain((minute) => fc.tuple(someWorldAt(minute), fc.constant(minute)));
       await fc.assert(
-        fc.asyncProperty(someWorld, minutes, async (objects, minute) => {
+        fc.asyncProperty(worlds, async ([objects, minute]) => {
           const now = instant(NOW + 60 * minute);
           const store = memoryStore({ objects, now });
           await checkBothReadings(store, now, SETTINGS);
@@ -89,7 +91,7 @@ describe('generated Plans and BackupJobs', () => {
     'end with the same BackupJobs after three ticks with staged or full reads',
     async () => {
       await fc.assert(
-        fc.asyncProperty(someWorld, async (objects) => {
+        fc.asyncProperty(someWorldAt(0), async (objects) => {
           const names = async (reading: 'whole' | 'needed'): Promise<readonly string[]> => {
             const store = memoryStore({ objects, now: NOW });
             for (const minute of [0, 1, 2])
