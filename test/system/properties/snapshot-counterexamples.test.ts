@@ -266,6 +266,23 @@ describe('a succeeded Snapshot whose slot has other unfinished runs', () => {
   });
 });
 
+describe('a failed Snapshot whose count waits for an older, unfinished one', () => {
+  test('is counted once when that one is replaced, and pruned in the next tick', async () => {
+    const store = storeOf(
+      DATA,
+      schedule({ ...NIGHTLY, concurrency: 'Replace' }, SLOT),
+      run('data', SLOT - 2 * HOUR, 'running'),
+      run('data', SLOT - HOUR, 'failed'),
+    );
+    const hasFailedRun = () =>
+      store.objects().some(({ metadata }) => metadata.name === `nightly-data-${stamp(SLOT - HOUR)}`);
+    await tick(store, NOW);
+    expect([scheduleIn(store).status?.consecutiveFailures, hasFailedRun()]).toEqual([1, true]);
+    await tick(store, NOW + MINUTE);
+    expect([scheduleIn(store).status?.consecutiveFailures, hasFailedRun()]).toEqual([1, false]);
+  });
+});
+
 describe('a base slot', () => {
   test.each([
     { jitter: '3m', window: 180 },

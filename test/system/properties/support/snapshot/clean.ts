@@ -155,10 +155,12 @@ export function checkCleanTick(
     // A slot is open as long as runs are created for it.
     const open = wanted.creates.length > 0 ? wanted.slot : wanted.open;
     const judged = countResults(tally, runs, open);
+    // A cancellation can fail, so a failure that waited for the cancelled run is pruned one tick later.
+    const prunable = countResults(tally, ownRuns(scene), open);
     checkScore(told, after, judged);
     recordResults(tally, judged);
     checkConditions(told, after, wanted, scene);
-    checkHistoryLimit(told, record, scene, { ...judged, open });
+    checkHistoryLimit(told, record, scene, { ...prunable, open });
     if (open !== undefined) owed.add(`${uid} ${open}`);
     for (const run of runs) if (isUnfinished(run) && !isTerminating(run)) owed.add(`${uid} ${slotOf(run)}`);
   }

@@ -17,7 +17,7 @@ import { checkWrites, type Ledger, newLedger, remember } from './ledger.ts';
 import { admit, letTimePass } from './operator.ts';
 import { endRun, perform } from './perform.ts';
 import type { TickRecord } from './record.ts';
-import { ownerOf } from './scene.ts';
+import { isUnfinished, ownerOf } from './scene.ts';
 import type { Step, Trouble } from './step.ts';
 
 /** The default settings, with retention managed. */
@@ -116,9 +116,11 @@ async function checkIdle(
   // The time that a run may take depends on the finished runs, so a deletion can make a blocking run count as stuck.
   const isNewlyStuck = (change) =>
     deleted.length > 0 && change.verb === 'event' && change.object.reason === 'RunStuck';
+  // A failure that waited for a cancelled run was counted in this tick, and is pruned in the next.
+  const isNewlyCounted = (change) => deleted.some(isUnfinished) && change.reason === 'HistoryLimit';
   const [left] = [...settled, ...changeSet.retention]
     .flatMap(({ changes }) => [...changes])
-    .filter((change) => !isNewlyStuck(change));
+    .filter((change) => !isNewlyStuck(change) && !isNewlyCounted(change));
   const fields = left?.verb === 'apply' ? changedFields(left.before, left.fields) : '';
   assertInvariant(
     left === undefined,
