@@ -78,17 +78,35 @@ function collectAtExit(script: Script, use: (code: Buffer) => void): void {
   });
 }
 
+const FUNCTION_START = '(function(module,require,__dirname){';
+const FUNCTION_END = '\n})';
+
+/** Reads the file into the body of a function. Joining strings instead would copy its megabytes into V8's heap. */
+function readAsFunction(bundle: string): Buffer {
+  const descriptor = fs.openSync(bundle, 'r');
+  const bodyEnd = FUNCTION_START.length + fs.fstatSync(descriptor).size;
+  const source = Buffer.allocUnsafe(bodyEnd + FUNCTION_END.length);
+  let length = source.write(FUNCTION_START);
+  while (length < bodyEnd) {
+    const bytesRead = fs.readSync(descriptor, source, length, bodyEnd - length, null);
+    if (bytesRead === 0) throw new Error(`${bundle} became shorter while it was read`);
+    length += bytesRead;
+  }
+  source.write(FUNCTION_END, bodyEnd);
+  fs.closeSync(descriptor);
+  return source;
+}
+
 /**
  * Returns the exports of a CommonJS file that has only ASCII characters.
  * @param command the first run of each command adds its functions to the cache
  */
 export function requireCached(bundle: string, command: string): unknown {
-  const source = fs.readFileSync(bundle);
+  const source = readAsFunction(bundle);
   const sourceChecksum = crc32(source);
   const file = cacheFileOf(bundle);
   const cache = file === undefined ? undefined : readCache(file, sourceChecksum);
-  const wrapped = `(function(module,require,__dirname){${source.toString('latin1')}\n})`;
-  const script = new vm.Script(wrapped, { filename: bundle, cachedData: cache?.code });
+  const script = new vm.Script(source.toString('latin1'), { filename: bundle, cachedData: cache?.code });
 
   const isAccepted = cache !== undefined && !script.cachedDataRejected;
   if (isAccepted && process.env['NODE_DEBUG_NATIVE']?.includes('COMPILE_CACHE'))

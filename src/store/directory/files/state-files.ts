@@ -1,15 +1,6 @@
-import { constants } from 'node:fs';
-import {
-  type FileHandle,
-  link,
-  mkdir,
-  open,
-  readdir,
-  readlink,
-  realpath,
-  rename,
-  unlink,
-} from 'node:fs/promises';
+// Node loads `promises` on first use, so a command without a state directory starts sooner.
+import { constants, promises as fs } from 'node:fs';
+import type { FileHandle } from 'node:fs/promises';
 import { codeOf, fileError } from './file-error.ts';
 
 export interface DirectoryEntry {
@@ -41,7 +32,7 @@ export interface StateFiles {
 }
 
 async function writeNew(path: string, text: string, durable: boolean): Promise<void> {
-  const file = await open(path, 'wx');
+  const file = await fs.open(path, 'wx');
   try {
     await file.writeFile(text);
     if (durable) await file.sync();
@@ -57,9 +48,9 @@ const FLAGS = constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOCTTY;
 /** Reports a broken symbolic link as an error rather than as a missing file. */
 async function openThere(path: string): Promise<FileHandle> {
   try {
-    return await open(path, FLAGS);
+    return await fs.open(path, FLAGS);
   } catch (error) {
-    const isLink = await readlink(path).then(
+    const isLink = await fs.readlink(path).then(
       () => true,
       () => false,
     );
@@ -105,18 +96,18 @@ export async function readText(path: string): Promise<string> {
 
 export const nodeFileSystem: StateFiles = {
   read: readText,
-  realPath: (path) => realpath(path),
+  realPath: (path) => fs.realpath(path),
   list: async (path) => {
-    const entries = await readdir(path, { withFileTypes: true });
+    const entries = await fs.readdir(path, { withFileTypes: true });
     return entries.map((entry) => ({ name: entry.name, isDirectory: entry.isDirectory() }));
   },
   writeNew,
-  rename,
-  link,
-  remove: unlink,
-  createDirectory: (path) => mkdir(path),
+  rename: (from, to) => fs.rename(from, to),
+  link: (from, to) => fs.link(from, to),
+  remove: (path) => fs.unlink(path),
+  createDirectory: (path) => fs.mkdir(path),
   syncDirectory: async (path) => {
-    const directory = await open(path, 'r');
+    const directory = await fs.open(path, 'r');
     await directory.sync().finally(() => directory.close());
   },
 };
