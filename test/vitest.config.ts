@@ -29,10 +29,12 @@ const COMMON = {
   taskTitleValueFormatTruncate: 120,
 };
 
+// A sequence of Helm revisions takes minutes on a busy machine, and a long run has more of them.
+const SLOW_TIMEOUT_MS = IS_LONG ? 1_800_000 : 600_000;
+
 const WITH_PROGRAMS = {
   ...COMMON,
-  // A sequence of Helm revisions takes minutes on a busy machine.
-  testTimeout: 600_000,
+  testTimeout: SLOW_TIMEOUT_MS,
   hookTimeout: 600_000,
   // Go programs use less CPU time on one thread, and if they collect garbage less often.
   env: { GOGC: '400', GOMAXPROCS: '1' },
@@ -45,7 +47,12 @@ const WITH_PROGRAMS = {
  * The bad day's ticks have the deadlines of an installation, so its part runs after the others, with fewer workers. It
  * mostly waits. The properties use that time, because each needs only one thread.
  */
-const ENDURANCE = { ...COMMON, testTimeout: 600_000, maxWorkers: coresPlus(1), sequence: { groupOrder: 2 } };
+const ENDURANCE = {
+  ...COMMON,
+  testTimeout: SLOW_TIMEOUT_MS,
+  maxWorkers: coresPlus(1),
+  sequence: { groupOrder: 2 },
+};
 
 function project(name: string, files: ReadonlySet<string>, settings: object) {
   return { test: { ...settings, name, include: [...files].map((file) => `test/${file}`) } };

@@ -17,7 +17,7 @@ import { type FaultProxy, faultProxy, faults, type ProxiedRequest } from '#test/
 import { memberObjects } from '#test/support/group-members.ts';
 import { HELM, NO_VALIDATION } from '#test/support/helm.ts';
 import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
+import { IS_LONG, TIMEOUT_FACTOR } from '#test/support/test-length.ts';
 import { CURRENT, released } from './chart-life/release.ts';
 import { configMapData } from './readme/pods.ts';
 import type { ApiServer } from './support/api-server.ts';
@@ -233,26 +233,30 @@ function define() {
   }, 300_000);
   afterAll(() => proxy?.close());
 
-  test('three CronJobs and a Plan take turns through killed, overlapping and sharded ticks, and every slot has a record', async () => {
-    const first = (Math.floor(Date.now() / 1000 / ROUND_SECONDS) + 1) * ROUND_SECONDS;
-    const slots = Array.from({ length: ROUNDS }, (_, round) => first + round * ROUND_SECONDS);
-    const audit = server.auditTail();
-    await audit.next();
-    const runs: string[] = [];
-    for (const [round, slot] of slots.entries())
-      runs.push(await playRound(slot, DISRUPTIONS[round % DISRUPTIONS.length]));
+  test(
+    'three CronJobs and a Plan take turns through killed, overlapping and sharded ticks, and every slot has a record',
+    async () => {
+      const first = (Math.floor(Date.now() / 1000 / ROUND_SECONDS) + 1) * ROUND_SECONDS;
+      const slots = Array.from({ length: ROUNDS }, (_, round) => first + round * ROUND_SECONDS);
+      const audit = server.auditTail();
+      await audit.next();
+      const runs: string[] = [];
+      for (const [round, slot] of slots.entries())
+        runs.push(await playRound(slot, DISRUPTIONS[round % DISRUPTIONS.length]));
 
-    const creates = (await audit.next()).filter(
-      ({ verb, responseStatus }) => verb === 'create' && responseStatus?.code === 201,
-    );
-    const names = creates.flatMap(({ objectRef }) =>
-      /^(backup)?jobs$/.test(objectRef.resource) ? objectRef.name : [],
-    );
-    expect(names.filter((name) => !name.endsWith('-backup'))).toEqual(runs);
-    expect(new Set(names).size).toBe(names.length);
-    expect(new Set(runs.map((run) => run.split('-')[0])).size).toBe(MEMBERS.length);
-    await expectRecords(slots, runs);
-  }, 900_000);
+      const creates = (await audit.next()).filter(
+        ({ verb, responseStatus }) => verb === 'create' && responseStatus?.code === 201,
+      );
+      const names = creates.flatMap(({ objectRef }) =>
+        /^(backup)?jobs$/.test(objectRef.resource) ? objectRef.name : [],
+      );
+      expect(names.filter((name) => !name.endsWith('-backup'))).toEqual(runs);
+      expect(new Set(names).size).toBe(names.length);
+      expect(new Set(runs.map((run) => run.split('-')[0])).size).toBe(MEMBERS.length);
+      await expectRecords(slots, runs);
+    },
+    900_000 * TIMEOUT_FACTOR,
+  );
 
   test("after a rollback to 0.7.0, its policies accept its ticks' status writes on schedules with a recorded next slot", async () => {
     await helm('rollback', '1');

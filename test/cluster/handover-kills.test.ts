@@ -21,7 +21,7 @@ import { sharedBundle } from '#test/support/build-bundle.ts';
 import { type FaultProxy, faultProxy, nthWrite } from '#test/support/fault-proxy.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
 import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
+import { IS_LONG, TIMEOUT_FACTOR } from '#test/support/test-length.ts';
 import { makeAccount } from './roles/accounts.ts';
 import type { ApiServer } from './support/api-server.ts';
 import { installPolicies } from './support/install-policies.ts';
@@ -200,6 +200,10 @@ async function runsEverySlotOnce(): Promise<void> {
 describeOnServer(
   'handed-over schedules with killed ticks',
   () =>
-    test('start every slot once, under every time to live and history limit', runsEverySlotOnce, 1_200_000),
+    test(
+      'start every slot once, under every time to live and history limit',
+      runsEverySlotOnce,
+      1_200_000 * TIMEOUT_FACTOR,
+    ),
   { also: ['kube-controller-manager'], ownerReferencesPermissionEnforcement: true },
 );

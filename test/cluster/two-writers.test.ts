@@ -9,7 +9,7 @@ import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import { SCHEDULE, POLICY as SNAPSHOT_POLICY } from '#schedules/snapshot-schedule/resources.ts';
 import type { CliResult } from '#test/support/run-cli.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
+import { IS_LONG, TIMEOUT_FACTOR } from '#test/support/test-length.ts';
 import { stampOf } from './failures/stamp.ts';
 import type { AuditEntry } from './support/audit-log.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
@@ -28,7 +28,7 @@ const WRITES = 16;
 /** Rounds in which the second tick starts in the middle of the first. */
 const STAGGERED = (IS_LONG ? 3 : 1) * WRITES;
 /** A timeout in milliseconds that allows for a busy machine. */
-const PATIENCE = 900_000;
+const PATIENCE = 900_000 * TIMEOUT_FACTOR;
 /** Events are deleted after this many rounds. */
 const ROUNDS_OF_EVENTS = 20;
 

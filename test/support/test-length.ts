@@ -16,3 +16,6 @@ export function matrix<Row, Column>(rows: readonly Row[], columns: readonly Colu
 
 /** The multiplier for the number of runs of randomised tests. */
 export const RANDOM_FACTOR = IS_LONG ? Number(process.env['MINUTEHAND_RANDOM_FACTOR'] ?? 10) : 1;
+
+/** A long run has more rounds in a test, and five workers share two cores, so its timeouts are longer. */
+export const TIMEOUT_FACTOR = IS_LONG ? 3 : 1;

@@ -9,7 +9,7 @@ import { DUMP_CLASS, plannedDatabase } from '#test/backups/driver/support/small-
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { memberObjects } from '#test/support/group-members.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
+import { IS_LONG, TIMEOUT_FACTOR } from '#test/support/test-length.ts';
 import { DAY, HOUR, MINUTE } from './cluster.ts';
 
 /** The shorter run has Easter and a clock change. */
@@ -126,25 +126,31 @@ function newCluster(start: number) {
   return { messages, turns, durations, command, playDay };
 }
 
-test(`${DAYS} days with holidays, a weekly window and a group send nothing, and a hung member is reported that day`, async () => {
-  const start = Date.parse(FIRST_DAY) / 1000;
-  const { messages, turns, durations, command, playDay } = newCluster(start);
-  const days = Array.from({ length: DAYS }, (_, index) => start + index * DAY);
-  for (const day of days) {
-    await playDay(day);
-    expect(messages).toEqual([]);
-  }
-  const overlapping = turns.filter(({ from }, index) => from < (turns[index - 1]?.until ?? 0));
-  expect(overlapping).toEqual([]);
-  const openDays = days.filter((day) => !HOLIDAYS.includes(formatInstant(instant(day)).slice(0, 10))).length;
-  const counts = MEMBERS.map((member) => turns.filter(({ name }) => name === member.name).length);
-  expect(counts).toEqual([openDays, openDays, IS_LONG ? 12 : 1, DAYS]);
-  const { schedules } = JSON.parse((await command('status', '-o', 'json')).stdout);
-  expect(schedules.map(({ reason }) => reason)).toEqual(Array(4).fill('Succeeded'));
+test(
+  `${DAYS} days with holidays, a weekly window and a group send nothing, and a hung member is reported that day`,
+  async () => {
+    const start = Date.parse(FIRST_DAY) / 1000;
+    const { messages, turns, durations, command, playDay } = newCluster(start);
+    const days = Array.from({ length: DAYS }, (_, index) => start + index * DAY);
+    for (const day of days) {
+      await playDay(day);
+      expect(messages).toEqual([]);
+    }
+    const overlapping = turns.filter(({ from }, index) => from < (turns[index - 1]?.until ?? 0));
+    expect(overlapping).toEqual([]);
+    const openDays = days.filter(
+      (day) => !HOLIDAYS.includes(formatInstant(instant(day)).slice(0, 10)),
+    ).length;
+    const counts = MEMBERS.map((member) => turns.filter(({ name }) => name === member.name).length);
+    expect(counts).toEqual([openDays, openDays, IS_LONG ? 12 : 1, DAYS]);
+    const { schedules } = JSON.parse((await command('status', '-o', 'json')).stdout);
+    expect(schedules.map(({ reason }) => reason)).toEqual(Array(4).fill('Succeeded'));
 
-  durations.import = Infinity;
-  await playDay(start + DAYS * DAY);
-  expect(messages).toHaveLength(1);
-  expect(messages[0]).toMatch(/Job import-\d+ has been unfinished/);
-  expect(messages[0]).toMatch(/the concurrency group db is busy with Job import-\d+ of CronJob import/);
-}, 1_200_000);
+    durations.import = Infinity;
+    await playDay(start + DAYS * DAY);
+    expect(messages).toHaveLength(1);
+    expect(messages[0]).toMatch(/Job import-\d+ has been unfinished/);
+    expect(messages[0]).toMatch(/the concurrency group db is busy with Job import-\d+ of CronJob import/);
+  },
+  1_200_000 * TIMEOUT_FACTOR,
+);

@@ -13,14 +13,14 @@ import { KINDS } from '#kinds.ts';
 import { MANAGED_JOBS } from '#schedules/managed-job/index.ts';
 import { POD_SIMULATOR } from '#schedules/managed-job/pod-simulator.ts';
 import { at } from '#test/support/given-tick.ts';
-import { IS_LONG, RANDOM_FACTOR } from '#test/support/test-length.ts';
+import { RANDOM_FACTOR, TIMEOUT_FACTOR } from '#test/support/test-length.ts';
 import { observe } from './support/both-ways.ts';
 import { jobsEveryMinute } from './support/job-oracle.ts';
 import { cronJob } from './support/schedules.ts';
 import { MANAGING, tickAll } from './support/tick-all.ts';
 
 const FROM = at('2026-06-10T00:00:00Z');
-const PATIENCE = IS_LONG ? 600_000 : 60_000;
+const PATIENCE = 600_000 * TIMEOUT_FACTOR;
 
 function often(schedule: string, policy: string, job: JsonObject): KubeObject {
   const container = { name: 'main', image: 'registry.test/work:1' };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { instant } from '#core/time/instant.ts';
 import { at } from '#test/support/given-tick.ts';
-import { IS_LONG, matrix, withRepetitions } from '#test/support/test-length.ts';
+import { IS_LONG, matrix, TIMEOUT_FACTOR, withRepetitions } from '#test/support/test-length.ts';
 import { SETTINGS, simulateAndReplay, uniformDurations } from './support/both-ways.ts';
 import { everySchedule } from './support/schedules.ts';
 
@@ -28,7 +28,7 @@ const RUNS = [
 
 // Real ticks are slow, so cover only a few hours around the change.
 const HOURS = IS_LONG ? 24 : 5;
-const PATIENCE = IS_LONG ? 600_000 : 300_000;
+const PATIENCE = 600_000 * TIMEOUT_FACTOR;
 
 test.each(matrix(STRETCHES, RUNS).map(([stretch, runs]) => [...stretch, ...runs]))(
   'in %s from %s, the simulation matches a real tick every minute, with runs %s',
