@@ -86,6 +86,9 @@ function keptPin(input: SettleInput, reading: ResolvedSchedule): Json | undefine
   const at = reading.progress.pin?.at;
   if (at === undefined || !isObject(stored)) return stored;
 
+  const hasStartedSlot = input.proved !== undefined || reading.progress.anchor >= at;
+  if (!hasStartedSlot) return stored;
+
   const cutoff = cutoffFor(at, input, reading);
   if (cutoff === undefined || cutoff <= at) return stored;
   return { ...stored, basesAfter: formatInstant(cutoff) };
