@@ -39,7 +39,7 @@ export const QUICK = files(
   'app/{apply,backup-files,import,manual}/*',
   'app/tick/{clock-check,follow-up,groups,lease,orders,plan-anchor,run-tick,saved-plan,shard}',
   'app/query/{backup-verdicts,explain-retention}',
-  'system/properties/{counterexamples,snapshot-counterexamples}',
+  'system/properties/{counterexamples,order-counterexamples,snapshot-counterexamples}',
   'system/{calendars,scenarios}/*',
   'system/three-uses',
 ).difference(NOT_FAST.union(SWEEPS));

@@ -128,7 +128,8 @@ async function tickOnce(cluster: Cluster, ledgers: Ledgers, trouble: Trouble, li
   const { tick, faulty, disturbed } = await attemptStep(cluster, trouble, life);
   const base = { now, timetables, before, after: store.objects() };
   const record: TickRecord = { ...base, writes: faulty.writes.filter((write) => !isForOrder(write)) };
-  const orders: OrderRecord = { ...base, authors, writes: faulty.writes.filter(isForOrder) };
+  const authorsAfter = settingsOf(cluster);
+  const orders: OrderRecord = { ...base, authors, authorsAfter, writes: faulty.writes.filter(isForOrder) };
   checkWrites(record, ledgers.runs);
   checkRecordedBeforeDelete(record);
   checkOrderWrites(orders, ledgers.orders);

@@ -22,6 +22,8 @@ import { lostPhase } from './recovery.ts';
 /** A tick's record with only the writes for orders. */
 export interface OrderRecord extends TickRecord {
   readonly authors: ClusterSettings;
+  /** The settings when the tick ended. Another client can edit them during the tick. */
+  readonly authorsAfter: ClusterSettings;
 }
 
 interface Started {
@@ -86,11 +88,19 @@ function samePinned(a: Pinned, b: Pinned): boolean {
   return a.strategy === b.strategy && a.bucket === b.bucket;
 }
 
-/** The strategy and bucket in the class or Backup, as the tick read them. */
-function wantedOf(scene: OrderState): Pinned | undefined {
-  if (scene.order.kind === 'BackupJob') return classOfOrder(scene);
-  const backup = sourceOf(scene);
-  return backup === undefined ? undefined : takenBy(backup);
+/**
+ * The strategies and buckets that the tick can have read in the class or Backup. A tick can read the class of a
+ * BackupJob after it has created that BackupJob, and so see an edit that was made during the tick.
+ */
+function allowedFor(record: OrderRecord, scene: OrderState): readonly Pinned[] {
+  const { order } = scene;
+  if (order.kind !== 'BackupJob') {
+    const backup = sourceOf(scene);
+    return backup === undefined ? [] : [takenBy(backup)];
+  }
+  const isNew = !record.before.includes(order);
+  const versions = isNew ? [record.authors, record.authorsAfter] : [record.authors];
+  return versions.flatMap((authors) => classOfOrder({ order, authors }) ?? []);
 }
 
 /** A second Job is allowed only if the first is gone and no status recorded it. */
@@ -103,10 +113,9 @@ function checkJob(record: OrderRecord, ledger: OrderLedger, job: KubeObject): vo
   assertInvariant(!isTerminating(order), `Job ${name} was started for an order that is being deleted`);
   assertInvariant(!isOver(order), `Job ${name} was started for an order that is over`);
   const scene = sceneOf(record, order);
-  const wanted = wantedOf(scene);
   const pinned = pinnedOf(job);
   assertInvariant(
-    wanted !== undefined && samePinned(wanted, pinned),
+    allowedFor(record, scene).some((allowed) => samePinned(allowed, pinned)),
     `Job ${name} was made from something else`,
   );
   assertInvariant(ownJob(scene) === undefined, `Job ${name} was started beside itself`);
