@@ -69,7 +69,7 @@ export async function startServices(start: Start) {
       RCLONE_S3_ENDPOINT: `http://${HOST}:${s3Port}`,
       RCLONE_S3_ACCESS_KEY_ID: 'key',
       RCLONE_S3_SECRET_ACCESS_KEY: 'secret',
-      RCLONE_RETRIES: '1',
+      // These retries wait. Those of a whole copy do not, and they stay on because the server can answer 500.
       RCLONE_LOW_LEVEL_RETRIES: '1',
     },
   };

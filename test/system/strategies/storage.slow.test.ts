@@ -41,11 +41,26 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
       RCLONE_S3_ENDPOINT: endpoint,
       RCLONE_S3_ACCESS_KEY_ID: 'key',
       RCLONE_S3_SECRET_ACCESS_KEY: 'secret',
-      RCLONE_RETRIES: '1',
+      // These retries wait. Those of a whole copy do not, and they stay on because the server can answer 500.
       RCLONE_LOW_LEVEL_RETRIES: '1',
       ...settings,
     },
   });
+
+  /** The Secret of a proxy that answers the chosen requests with an error, and forwards the others. */
+  async function behindProxy(isRejected: (line: string) => boolean, status, code, sentence) {
+    const error = `<Error><Code>${code}</Code><Message>${sentence}</Message></Error>`;
+    const proxy = createHttpServer((request, response) => {
+      const { method, url, headers } = request;
+      const relay = (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers));
+      if (isRejected(`${method} ${url}`))
+        request.resume().on('end', () => response.writeHead(status).end(error));
+      else request.pipe(forward(endpoint + url, { method, headers }, relay));
+    }).listen(0, '127.0.0.1');
+    onTestFinished(() => void proxy.close());
+    await once(proxy, 'listening');
+    return s3({ RCLONE_S3_ENDPOINT: `http://127.0.0.1:${proxy.address().port}` });
+  }
 
   /** For each destination, the line of an intact artifact that replaces the deleted ones. */
   const replacements: Record<string, string> = {};
@@ -256,20 +271,23 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   ])(
     'an upload keeps the sentence of a server that rejects %s',
     async (_, rejected, status, code, sentence) => {
-      const error = `<Error><Code>${code}</Code><Message>${sentence}</Message></Error>`;
-      const proxy = createHttpServer((request, response) => {
-        const { method, url, headers } = request;
-        const relay = (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers));
-        if (rejected.test(`${method} ${url}`))
-          request.resume().on('end', () => response.writeHead(status).end(error));
-        else request.pipe(forward(endpoint + url, { method, headers }, relay));
-      }).listen(0, '127.0.0.1');
-      onTestFinished(() => void proxy.close());
-      await once(proxy, 'listening');
-      const secrets = s3({ RCLONE_S3_ENDPOINT: `http://127.0.0.1:${proxy.address().port}` });
+      const secrets = await behindProxy((line) => rejected.test(line), status, code, sentence);
       expect(await backupOn('s3').upload(secrets)).toMatchObject(failure(new RegExp(`${code}: ${sentence}`)));
     },
   );
+
+  test('an upload succeeds if the server answers the first write of each file with an internal error', async () => {
+    const rejected = new Set<string>();
+    function isFirstWrite(line: string): boolean {
+      if (!line.startsWith('PUT') || rejected.has(line)) return false;
+      rejected.add(line);
+      return true;
+    }
+    const backup = backupOn('s3');
+    await uploaded(backup, await behindProxy(isFirstWrite, 500, 'InternalError', 'Internal Error'));
+    expect(await backup.files()).toHaveLength(rejected.size);
+    expect(await backup.download()).toMatchObject(RESTORED);
+  });
 
   test('an upload or deletion fails if rclone succeeds without doing it', async () => {
     const idle = s3({ RCLONE_DRY_RUN: 'true' });
