@@ -3,6 +3,7 @@ import { RECORD_ANNOTATION, RESTORED_AT_ANNOTATION, restoreAnnotation } from '#b
 import { isJobBackup, isMarkedDeleting } from '#backups/api/backup-status.ts';
 import { planNameOf } from '#backups/api/plan-backups.ts';
 import { BACKUP } from '#backups/api/resources.ts';
+import { isTerminating } from '#backups/driver/job/job-state.ts';
 import type { Order } from '#backups/driver/order/order.ts';
 import { backupNameOf } from '#backups/restore/open-restores.ts';
 import { isAimedAt, selectedDatabase, withRestore } from '#backups/restore/past-restores.ts';
@@ -56,13 +57,18 @@ export function sourceBackup(
   return found.state === 'found' && isJobBackup(found.object) ? found.object : undefined;
 }
 
+/** A terminating Backup gets no record. The same tick can remove its last finalizer, and the write would then fail. */
+function canKeepRecord(backup: KubeObject | undefined): backup is KubeObject {
+  return backup !== undefined && !isTerminating(backup);
+}
+
 /**
  * Records a restore on its Backup, which outlives the RestoreJob. The write also changes the Backup's resourceVersion,
  * so a restore and a deletion that were decided from the same version cannot both start.
  */
 export function claimSteps({ name, uid = '' }: Order, backup: KubeObject | undefined): readonly OrderStep[] {
   const key = restoreAnnotation(name);
-  if (backup === undefined || backup.metadata.annotations?.[key] === uid) return [];
+  if (!canKeepRecord(backup) || backup.metadata.annotations?.[key] === uid) return [];
   const change = annotation(BACKUP, backup, key, uid);
   return [{ verb: 'annotate', change, isStill: (fresh) => !isMarkedDeleting(fresh) }];
 }
@@ -75,7 +81,7 @@ function successSteps(
   { referents }: DriverInput,
 ): readonly OrderStep[] {
   const startedAt = timeOf(readTime(status, 'startedAt'));
-  if (backup === undefined || startedAt === undefined || status['phase'] !== 'Succeeded') return [];
+  if (!canKeepRecord(backup) || startedAt === undefined || status['phase'] !== 'Succeeded') return [];
   if (!isAimedAt(object, restorePointOf(backup), referents)) return [];
   const times = withRestore(backup, { startedAt, database: selectedDatabase(object) });
   if (backup.metadata.annotations?.[RESTORED_AT_ANNOTATION] === times) return [];
