@@ -106,26 +106,36 @@ function outcomeWithoutJob(order: Order): RestoreOutcome | undefined {
   return hasStarted && !wasJobCreated(order) ? 'unchanged' : undefined;
 }
 
-interface FailureDetails extends Pick<PlanDetails, 'facts' | 'findings'>, RestoreEnd {
+interface FailureFields extends RestoreEnd, Pick<StatusDraft, 'startedAt'> {}
+
+interface FailureDetails extends Pick<PlanDetails, 'facts' | 'findings'>, FailureFields {
   readonly at?: Instant;
 }
 
-function failedStatus(order: Order, message: string, completedAt: Instant, end: RestoreEnd): JsonObject {
+function failedStatus(
+  order: Order,
+  message: string,
+  completedAt: Instant,
+  fields: FailureFields,
+): JsonObject {
   const condition = { status: 'False', reason: order.kindInfo.failed, message } as const;
-  return statusOf(order, { phase: 'Failed', completedAt, message, condition, ...end });
+  return statusOf(order, { phase: 'Failed', completedAt, message, condition, ...fields });
 }
 
 /** Plans the status write and event that fail an order. `at` is its end time. */
 export function planFailure(
   order: Order,
   message: string,
-  { at = order.now, restoreOutcome, destination, ...more }: FailureDetails,
+  { at = order.now, startedAt: start, restoreOutcome, destination, ...more }: FailureDetails,
 ): OrderPlan {
   return orderPlan(order, 'failed', {
     ...more,
     reason: order.kindInfo.failed,
     detail: message,
-    steps: statusSteps(order, failedStatus(order, message, at, { restoreOutcome, destination })),
+    steps: statusSteps(
+      order,
+      failedStatus(order, message, at, { startedAt: start, restoreOutcome, destination }),
+    ),
     events: [eventOf(order, 'Warning', order.kindInfo.failed, message)],
   });
 }

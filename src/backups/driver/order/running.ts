@@ -18,12 +18,13 @@ import { reportedDestination, reportedOutcome } from '#backups/driver/restore/re
 import { usesActiveLabel } from '#backups/driver/stored/active-backups.ts';
 import type { RestoreOutcome } from '#backups/restore/restore-outcome.ts';
 import { isUndoName } from '#backups/restore/undo-backup.ts';
+import { createdAt } from '#core/decide/stuck-run.ts';
 import type { DriverInput, OrderFact, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import { fact } from '#core/kind/order-parts.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { formatIfSet } from '#core/time/instant.ts';
+import { formatIfSet, type Instant, instant } from '#core/time/instant.ts';
 import { jobPhase, malformedJobStatus } from '#kubernetes/api/job-phase.ts';
 import { isJobStalled } from '#kubernetes/api/job-trouble.ts';
 import { causeText, splitLogs } from '#kubernetes/pods/pod-cause.ts';
@@ -56,6 +57,15 @@ function jobFact({ job }: RunningOrder, text: string): OrderFact {
   return { label: 'job', text: `${job.metadata.name}, ${text}` };
 }
 
+/**
+ * If the status was lost, the Job's creation is the start. With a later time, an old dump would supersede newer slots.
+ * Without a time, a failed restore would count as having changed nothing.
+ */
+function startOf({ order, job }: RunningOrder): Instant {
+  const created = createdAt(job) ?? order.now;
+  return startedAt(order) ?? instant(Math.min(created, order.now));
+}
+
 /** Conditions of a Job that is suspended or about to finish. */
 const TRANSITIONAL_CONDITIONS = ['Suspended', 'FailureTarget', 'SuccessCriteriaMet'] as const;
 
@@ -80,10 +90,10 @@ function stillRunning(running: RunningOrder, input: OrderInput): OrderPlan {
   const reason = isSuspended ? JOB_SUSPENDED : JOB_CREATED;
   const message = isSuspended ? `Job ${job.metadata.name} is suspended` : createdMessage(order, cause);
   // The create arrived although it seemed to fail. The time of the failed attempts is not part of the run.
-  const started = readyReasonOf(order) === JOB_REJECTED ? undefined : startedAt(order);
+  const started = readyReasonOf(order) === JOB_REJECTED ? order.now : startOf(running);
   const status = statusOf(order, {
     phase: 'Running',
-    startedAt: started ?? order.now,
+    startedAt: started,
     condition: { status: 'False', reason, message },
   });
   const stage = stageOf(job);
@@ -143,7 +153,7 @@ function succeeded(running: RunningOrder, { steps, backup, warnings, end = {}, .
   const { order, facts } = running;
   const status = statusOf(order, {
     phase: 'Succeeded',
-    startedAt: startedAt(order) ?? order.now,
+    startedAt: startOf(running),
     completedAt: jobEnd(running.job, 'Complete') ?? order.now,
     backup,
     ...end,
@@ -242,6 +252,7 @@ function planFailedJob(running: RunningOrder, end: RestoreEnd, input: OrderInput
     ? planEmptyTarget(order)
     : planFailure(order, failureText(running, input, end.restoreOutcome), {
         ...end,
+        startedAt: startOf(running),
         at: jobEnd(job, 'Failed') ?? order.now,
         facts: [...facts, jobFact(running, 'failed'), ...endFacts(end)],
       });
