@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { live } from './support/orders/history.ts';
 
@@ -27,4 +28,11 @@ test.each([
   const { orders } = await live(history, 'needed');
 
   expect([...orders.pinned.values()]).toEqual([used]);
+});
+
+const LINES = readFileSync('test/fixtures/order-histories.jsonl', 'utf8').trim().split('\n');
+
+test.each(LINES.map((line) => JSON.parse(line)))('every invariant holds if $title', async ({ history }) => {
+  const { orders } = await live(history, 'needed');
+  expect(orders.started.size).toBeGreaterThan(0);
 });

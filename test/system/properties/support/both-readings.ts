@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import type { Tick } from '#app/tick/tick.ts';
+import { orderPhase } from '#backups/api/order-phase.ts';
+import { BACKUP_JOB } from '#backups/api/resources.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import type { Change } from '#core/model/change.ts';
-import { isDeferred, listingOf, type Observed } from '#core/model/observed.ts';
+import { isDeferred, listingOf, type Observed, objectsOf } from '#core/model/observed.ts';
 import { keyId } from '#core/object/key.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { KINDS } from '#kinds.ts';
@@ -59,21 +61,60 @@ function checkSchedule(whole: ScheduleChanges, needed: ScheduleChanges, leftOut:
   );
 }
 
+/** The ids of the BackupJobs that are superseded by one that has already succeeded. */
+function coveredBySuccess({ observed, reconciliation }: Tick): ReadonlySet<string> {
+  const succeeded = objectsOf(observed, BACKUP_JOB)
+    .filter(({ object }) => orderPhase(object) === 'succeeded')
+    .map(({ object }) => object.metadata);
+  const covered = reconciliation.changeSet.works.filter(({ key, detail }) =>
+    succeeded.some(
+      ({ namespace, name }) =>
+        namespace === key.namespace && detail?.startsWith(`superseded by BackupJob ${name},`),
+    ),
+  );
+  return new Set(covered.map(({ key }) => keyId(key)));
+}
+
+/**
+ * A tick need not read succeeded BackupJobs, so it may take one more backup than a full read would. Checks that each
+ * covered BackupJob starts or is superseded, and returns the change set without them.
+ */
+function withoutCovered(changeSet: ChangeSet, covered: ReadonlySet<string>): ChangeSet {
+  for (const id of covered) {
+    const work = changeSet.works.find(({ key }) => keyId(key) === id);
+    assertInvariant(work?.state === 'started' || work?.reason === 'Superseded', `${id} was left waiting`);
+  }
+  return { ...changeSet, works: changeSet.works.filter(({ key }) => !covered.has(keyId(key))) };
+}
+
+/**
+ * The ids of the schedules whose status is lost, and whose succeeded run is in the future because the clock was set
+ * back. With a large history, a tick does not see that run, and starts the first slot if that has no run.
+ */
+function provedByFutureRun({ reconciliation }: Tick, now: Instant): ReadonlySet<string> {
+  const isFutureSuccess = ({ phase, slot = -Infinity }): boolean => phase === 'succeeded' && slot > now;
+  const found = [...reconciliation.entries].filter(
+    ([, { schedule, runs }]) => schedule.anchorFrom === 'creation' && runs.some(isFutureSuccess),
+  );
+  return new Set(found.map(([id]) => id));
+}
+
 /** Slots, holds and replacements must not depend on whether the history is large. Cleanup may wait, but never grows. */
-async function checkLargeReading(
-  store: Store,
-  now: Instant,
-  settings: Settings,
-  whole: ChangeSet,
-): Promise<void> {
-  const large = await planTick(largeStore(store), now, settings, 'needed');
+async function checkLargeReading(store: Store, now: Instant, settings: Settings, full: Tick): Promise<void> {
+  const covered = coveredBySuccess(full);
+  const whole = withoutCovered(full.reconciliation.changeSet, covered);
+  const exempt = provedByFutureRun(full, now);
+  const planned = await planTick(largeStore(store), now, settings, 'needed');
+  const large = withoutCovered(planned.changeSet, covered);
   const urgent = ({ schedules, works }: ChangeSet) => ({
-    schedules: schedules.map(({ key, verdict: { code, slot }, changes }) => ({
-      key,
-      code,
-      slot,
-      changes: changes.filter((one) => !mayWait(one)),
-    })),
+    schedules: schedules
+      .filter(({ key }) => !exempt.has(keyId(key)))
+      .map(({ key, verdict: { code, slot }, changes }) => ({
+        key,
+        code,
+        slot,
+        changes: changes.filter((one) => !mayWait(one)),
+      })),
     // Only a large history gives a new Backup the label by which ticks find it.
     works: JSON.parse(
       JSON.stringify(
@@ -84,7 +125,7 @@ async function checkLargeReading(
       ),
     ),
   });
-  assert.deepEqual(urgent(large.changeSet), urgent(whole));
+  assert.deepEqual(urgent(large), urgent(whole));
   if (settings.maxDeletes !== undefined) return;
   const deletes = ({ schedules, retention, works }: ChangeSet) =>
     [...schedules, ...retention, ...works].flatMap(({ changes }) =>
@@ -94,7 +135,7 @@ async function checkLargeReading(
     );
   const allowed = deletes(whole);
   assert.deepEqual(
-    deletes(large.changeSet).filter((id) => !allowed.includes(id)),
+    deletes(large).filter((id) => !allowed.includes(id)),
     [],
   );
 }
@@ -104,9 +145,11 @@ async function checkLargeReading(
  * others may omit only changes that can wait for a sweep. Returns the result of reading only what is needed.
  */
 export async function checkBothReadings(store: Store, now: Instant, settings: Settings): Promise<Tick> {
-  const whole = (await read(store, now, settings, 'whole')).reconciliation.changeSet;
+  const full = await read(store, now, settings, 'whole');
+  const covered = coveredBySuccess(full);
+  const whole = withoutCovered(full.reconciliation.changeSet, covered);
   const needed = await read(store, now, settings, 'needed');
-  const { changeSet } = needed.reconciliation;
+  const changeSet = withoutCovered(needed.reconciliation.changeSet, covered);
   assertInvariant(whole.schedules.length === changeSet.schedules.length, 'not the same schedules');
   for (const [index, one] of whole.schedules.entries()) {
     const other = changeSet.schedules[index];
@@ -118,7 +161,7 @@ export async function checkBothReadings(store: Store, now: Instant, settings: Se
     const same = whole.retention.find(({ key }) => keyId(key) === keyId(one.key));
     assertInvariant(JSON.stringify(same) === JSON.stringify(one), `the retention of ${one.key.name} differs`);
   }
-  await checkLargeReading(store, now, settings, whole);
+  await checkLargeReading(store, now, settings, full);
   return needed;
 }
 
