@@ -45,8 +45,9 @@ function replaced(value: Json, [key, ...rest]: FieldPath, poison: Json): Json {
   return { ...value, [key]: replaced(value[key] ?? null, rest, poison) };
 }
 
-/** Metadata types are validated when an object is read, but its values are not. */
-function fitsMetadata(before: Json, poison: Json): boolean {
+/** A read validates the types in the metadata and drops an empty uid. It accepts all other values. */
+function fitsMetadata(path: FieldPath, before: Json, poison: Json): boolean {
+  if (path[1] === 'uid' && poison === '') return false;
   if (Array.isArray(before)) return Array.isArray(poison);
   return typeof before === typeof poison && !Array.isArray(poison) && poison !== null;
 }
@@ -77,7 +78,8 @@ export function somePoisoned(object: KubeObject): fc.Arbitrary<Poisoned> {
   return fc
     .record({ path: fc.constantFrom(...paths), name: fc.constantFrom(...Object.keys(POISONS)) })
     .filter(
-      ({ path, name }) => path[0] !== 'metadata' || fitsMetadata(at(plain, path), POISONS[name] ?? null),
+      ({ path, name }) =>
+        path[0] !== 'metadata' || fitsMetadata(path, at(plain, path), POISONS[name] ?? null),
     )
     .map(({ path, name }) => {
       const changed = replaced(plain, path, POISONS[name] ?? null);
