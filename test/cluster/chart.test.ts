@@ -97,8 +97,9 @@ function define(): void {
     // The first tick after this gap starts the chat's wait, and the next gap does not restart it.
     await tick();
     const log = await tick();
+    // The tick's own CronJob is overdue too. If both slots have the same age, they share a line.
     expect(received.map(({ body }) => JSON.parse(String(body)).text)).toEqual([
-      expect.stringMatching(/`CronJob default\/odd` is overdue/),
+      expect.stringMatching(/`CronJob default\/odd` is overdue|are overdue: `CronJob default\/odd`/),
     ]);
     expect(log).toContain('"health":{"complete":true');
     expect(await names('leases')).toContain('lease.coordination.k8s.io/minutehand-history-0');
