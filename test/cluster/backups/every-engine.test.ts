@@ -4,6 +4,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
+import { withDistantSlot } from '#test/cluster/support/distant-slot.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import {
@@ -95,7 +96,7 @@ async function define() {
       await minutehand(`run ${line} -n shop`);
       await work(secrets, claims, images);
     };
-    const plan = parse(PLAN.replace(/db(-postgresql)?\b/g, name));
+    const plan = parse(withDistantSlot(PLAN).replace(/db(-postgresql)?\b/g, name));
     plan.spec.backupClassName = name;
     // The guide's check is for its own PostgreSQL database, which three-steps.test.ts has.
     delete plan.metadata.annotations['minutehand.dev/verify-check'];

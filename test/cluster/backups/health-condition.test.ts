@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { PLAN } from '#backups/api/resources.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
+import { DISTANT_CRON } from '#test/cluster/support/distant-slot.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { APPLY, MERGE, mustRequest, pathOf, read } from '#test/cluster/world/api.ts';
 import { runInProcess } from '#test/cluster/world/command-line.ts';
@@ -43,7 +44,7 @@ const tick = (minute: number) => run('reconcile', minute, '--health');
 /** A Plan whose next slot is half a day away. */
 async function startTenant(name: string) {
   tenant = await createTenant(await sharedServer(), name, 'succeeded');
-  await edit({ spec: { schedule: { cron: `0 ${(new Date().getUTCHours() + 12) % 24} * * *` } } });
+  await edit({ spec: { schedule: { cron: DISTANT_CRON } } });
 }
 
 /** The generic rules of kstatus, by which a Flux Kustomization with `wait: true` judges a custom resource. */

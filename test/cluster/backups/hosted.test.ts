@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
+import { withDistantSlot } from '#test/cluster/support/distant-slot.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { selfSigned, signedBy } from '#test/support/certificate.ts';
@@ -75,7 +76,7 @@ async function define() {
   async function applyGuide(text: string, name: string, port: string) {
     secrets[name] = LOGIN;
     await kubectl(`create secret generic ${name}`);
-    for (const document of parseAllDocuments(text.replace(/5432|3306/g, port)))
+    for (const document of parseAllDocuments(withDistantSlot(text).replace(/5432|3306/g, port)))
       await until('its kind is served', () => kubectl('apply -f -', document.toJS()).catch(() => undefined));
   }
 

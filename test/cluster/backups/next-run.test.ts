@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
+import { DISTANT_CRON } from '#test/cluster/support/distant-slot.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { runInProcess } from '#test/cluster/world/command-line.ts';
@@ -59,8 +60,7 @@ function define() {
     await install(VALUES);
     await until('Plans are served', () => kubectl('get plans -o json').catch(() => undefined));
     const all = [...[...MISTAKES, ...DOUBTS].map(([name, , setUp]) => [name, setUp] as const), ...CORRECT];
-    const cron = `0 ${(new Date().getUTCHours() + 12) % 24} * * *`;
-    await create(...all.flatMap(([name, setUp]) => databaseWithPlan(name, { ...setUp, cron })));
+    await create(...all.flatMap(([name, setUp]) => databaseWithPlan(name, { ...setUp, cron: DISTANT_CRON })));
     await tick(0);
     rows = await health();
   });

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { type ApiServer, startApiServer } from '#test/cluster/support/api-server.ts';
+import { withDistantSlot } from '#test/cluster/support/distant-slot.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer } from '#test/cluster/support/with-server.ts';
 import { runInProcess } from '#test/cluster/world/command-line.ts';
@@ -70,7 +71,8 @@ function define() {
   test('the values and Plan of the guide give a tested Backup of three databases, under a quota and the restricted level', async () => {
     expect((VALUES + PLAN).trimEnd().split('\n').length).toBeLessThanOrEqual(25);
     await install(VALUES.replace('backups/production', 'backups'));
-    await until('Plans are served', () => kubectl('apply -f -', parse(PLAN)).catch(() => undefined));
+    const plan = parse(withDistantSlot(PLAN));
+    await until('Plans are served', () => kubectl('apply -f -', plan).catch(() => undefined));
     await minutehand('run plan/db -n shop');
     await work(secrets);
     expect(JSON.parse(await minutehand('get backups -n shop -o json')).backups).toMatchObject([

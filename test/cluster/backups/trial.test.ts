@@ -4,6 +4,7 @@ import { parse } from 'yaml';
 import { blocksOf, sectionOf } from '#test/cluster/readme/blocks.ts';
 import { type Newcomer, newcomerAt } from '#test/cluster/readme/newcomer.ts';
 import { type ApiServer, startApiServer } from '#test/cluster/support/api-server.ts';
+import { withDistantSlot } from '#test/cluster/support/distant-slot.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer } from '#test/cluster/support/with-server.ts';
 import { HELM, NO_VALIDATION } from '#test/support/helm.ts';
@@ -88,9 +89,7 @@ function define() {
 
   test('gives a Backup that passes its restore test, without a warning', { timeout: 300_000 }, async () => {
     await work(ONE_TICK);
-    // The slot at 03:00 must not add a Backup while the test runs.
-    const plan = PLAN.replace('0 3 *', `0 ${(new Date().getUTCHours() + 12) % 24} *`);
-    await newcomer.run(`cat >plan.yaml <<'END'\n${plan}END`);
+    await newcomer.run(`cat >plan.yaml <<'END'\n${withDistantSlot(PLAN)}END`);
     const [output] = await Promise.all([newcomer.run(BACK_UP), workUntilTested()]);
     expect(output).not.toContain('warning');
     expect(await backups()).toMatchObject([{ phase: 'Ready', verification: { result: 'Passed' } }]);
