@@ -330,3 +330,20 @@ describe('a jitter of more than the period that is added while a terminating pol
     expect(bases.filter((base) => base <= handled)).toEqual([]);
   });
 });
+
+describe('a pin that a terminating policy keeps on an expired slot', () => {
+  const timed: ScheduleSettings = { ...NIGHTLY, cron: '* * * * *', deadline: 90 };
+
+  test('starts no expired slot after a lost status write, and moves on once the policy is gone', async () => {
+    const unrecorded = run('media', SLOT, 'running');
+    const store = storeOf(leaving(DATA), MEDIA, schedule(timed, SLOT - HOUR), unrecorded);
+    await tick(store, NOW);
+    await tick(store, NOW + MINUTE);
+    expect(created(store)).toEqual(['media 03:01:00']);
+
+    store.remove(keyOf(DATA));
+    await tick(store, NOW + 2 * MINUTE);
+    expect(created(store)).toEqual(['media 03:01:00', 'media 03:02:00']);
+    expect(scheduleIn(store).status).toHaveProperty('nextSchedule.at', timeText(SLOT + 3 * MINUTE));
+  });
+});

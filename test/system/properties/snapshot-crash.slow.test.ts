@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { FAULTS, inDirectory, inMemory, type ReopenableStore, tickWith } from './support/crash-at-write.ts';
@@ -8,6 +9,7 @@ import { endState } from './support/end-state.ts';
 import { CRASH_WORLDS, NOW } from './support/snapshot/crash-worlds.ts';
 import { ageCluster, someShortHistory } from './support/snapshot/grown-world.ts';
 import { MANAGING } from './support/snapshot/history.ts';
+import { SCHEDULE_LABEL } from './support/snapshot/objects.ts';
 import { planTick } from './support/tick.ts';
 
 /**
@@ -58,6 +60,25 @@ describe.each([
   });
 });
 
+/**
+ * A slot that cannot start all its runs keeps the pin, which then only skips expired slots. A tick that finds a run of a
+ * later slot no longer sees those. Any pin up to that run's slot has the same effect, so this removes its time.
+ */
+function withoutPassedPins(state) {
+  const objects = state.map(({ object }) => object);
+  return objects.map((object) => {
+    const pin = object.status?.nextSchedule;
+    if (pin === undefined || object.spec.schedule.startingDeadlineSeconds === undefined) return object;
+    const isPassed = objects.some(
+      (run) =>
+        run.metadata.labels?.[SCHEDULE_LABEL] === object.metadata.name &&
+        run.metadata.annotations?.[SLOT_ANNOTATION] >= pin.at,
+    );
+    const nextSchedule = isPassed ? { ...pin, at: 'passed' } : pin;
+    return { ...object, status: { ...object.status, nextSchedule } };
+  });
+}
+
 describe('a tick that fails at a random write in a cluster with a random history', () => {
   test(
     'converges after later ticks',
@@ -82,7 +103,8 @@ describe('a tick that fails at a random write in a cluster with a random history
             { settings: MANAGING },
           );
           await settle(place, now);
-          expect(await endState(await place.open(now))).toEqual(end);
+          const found = await endState(await place.open(now));
+          expect(withoutPassedPins(found)).toEqual(withoutPassedPins(end));
         }),
         propertyOptions('grown'),
       );
