@@ -347,3 +347,18 @@ describe('a pin that a terminating policy keeps on an expired slot', () => {
     expect(scheduleIn(store).status).toHaveProperty('nextSchedule.at', timeText(SLOT + 3 * MINUTE));
   });
 });
+
+describe('a succeeded run that is terminating', () => {
+  test.each([
+    ['counts if its slot has passed', SLOT, timeText(SLOT)],
+    ['does not count if its slot is an hour in the future', SLOT + HOUR, undefined],
+  ])('%s', async (_what, slot, recorded) => {
+    const store = storeOf(
+      MEDIA,
+      schedule(NIGHTLY, SLOT + 2 * HOUR),
+      leaving(run('media', slot, 'succeeded')),
+    );
+    await tick(store, NOW + MINUTE);
+    expect(scheduleIn(store).status?.lastSuccessfulSchedule?.at).toBe(recorded);
+  });
+});

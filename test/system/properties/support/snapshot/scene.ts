@@ -1,3 +1,4 @@
+import { WRONG_CLOCK_SECONDS } from '#core/kind/anchor.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { member, secondsOf } from '#test/system/properties/support/expected.ts';
 import {
@@ -95,8 +96,15 @@ export function isOwn(run: KubeObject, uid: string, timetable: ScheduleSettings)
   return run.metadata.labels?.[SCHEDULE_LABEL] === timetable.name && ownerOf(run) === uid;
 }
 
-export function ownRuns({ runs, uid, timetable }: ScheduleState): readonly KubeObject[] {
-  return runs.filter((run) => isOwn(run, uid, timetable));
+/** A reset of the anchor deletes the runs of a wrong clock. While they terminate, their times must not return. */
+function isDiscarded(run: KubeObject, now: number): boolean {
+  const ended = secondsOf(member(member(run.status, 'timing'), 'endTime'));
+  const latest = Math.max(slotOf(run) ?? 0, ended ?? 0);
+  return isTerminating(run) && latest > now + WRONG_CLOCK_SECONDS;
+}
+
+export function ownRuns({ runs, uid, timetable, now }: ScheduleState): readonly KubeObject[] {
+  return runs.filter((run) => isOwn(run, uid, timetable) && !isDiscarded(run, now));
 }
 
 export function policyOf(run: KubeObject): string | undefined {
