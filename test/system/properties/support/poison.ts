@@ -45,7 +45,7 @@ function replaced(value: Json, [key, ...rest]: FieldPath, poison: Json): Json {
   return { ...value, [key]: replaced(value[key] ?? null, rest, poison) };
 }
 
-/** A read validates the types in the metadata and drops an empty uid. It accepts all other values. */
+/** A tick never sees metadata of the wrong type or an empty uid, because the read rejects or drops them. */
 function fitsMetadata(path: FieldPath, before: Json, poison: Json): boolean {
   if (path[1] === 'uid' && poison === '') return false;
   if (Array.isArray(before)) return Array.isArray(poison);
