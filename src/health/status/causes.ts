@@ -9,7 +9,6 @@ import {
   eventText,
   eventTime,
   excerpt,
-  isLivePod,
   jobCause,
   namesExit,
   type PodCause,
@@ -53,7 +52,11 @@ function namespaceOf({ metadata }: KubeObject): string {
 }
 
 /** Asks for a log only if the history lacks it. The log of an earlier attempt is better than none. */
-function logTailOf({ failedLog }: PodCause, { recordedLog }: Run, evidence: Evidence): LogTail | undefined {
+export function logTailOf(
+  { failedLog }: PodCause,
+  { recordedLog }: Run,
+  evidence: Evidence,
+): LogTail | undefined {
   if (failedLog === undefined) return undefined;
   if (failedLog.id === recordedLog?.id) return recordedLog;
   const read = evidence.logTail?.(failedLog);
@@ -92,17 +95,6 @@ export function inspectRun(
   });
   const cause = causes.find(({ state }) => state !== 'lingering') ?? causes[0];
   return { pods, cause: cause && { ...cause, logTail: logTailOf(cause, run, evidence) } };
-}
-
-/** The error of an active Job's last failed pod, while another pod tries again. */
-export function explainRetry(series: RunSeries, run: Run, evidence: Evidence): CauseAndLogs | undefined {
-  const { kind, metadata, status } = run.object;
-  if (kind !== 'Job' || !memberAt(status, 'failed')) return undefined;
-  const ended = podsOfRun(series, run, evidence)?.filter((pod) => !isLivePod(pod)) ?? [];
-  const attempt = jobCause(metadata.name, ended, []);
-  if (attempt?.state !== 'failed') return undefined;
-  const cause = `an earlier attempt failed: ${attempt.text}`;
-  return { cause, logs: attempt.logs, logTail: logTailOf(attempt, run, evidence) };
 }
 
 /** Whether a driver has copied the cause of a recorded failure from its pods. They are large, and add only the log. */

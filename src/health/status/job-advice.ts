@@ -2,20 +2,17 @@
 
 import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { memberAt, valueAt } from '#core/object/value-at.ts';
+import { memberAt } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import type { CauseAndLogs } from './causes.ts';
-
-/** A health check drops the templates of Jobs, so the policy comes from the schedule. */
-const RESTART_POLICY = ['jobTemplate', 'spec', 'template', 'spec', 'restartPolicy'];
+import { restartsInPlace } from './retry.ts';
 
 function adviceFor(schedule: KubeObject, { object: job, recorded }: Run): string | undefined {
   const reason = conditionOf(job.status, 'Failed')?.['reason'];
   const deadline = memberAt(job.spec, 'activeDeadlineSeconds');
   if (reason === 'DeadlineExceeded' && typeof deadline === 'number')
     return `activeDeadlineSeconds is ${deadline}`;
-  const restartsInPlace = valueAt(schedule.spec, RESTART_POLICY) === 'OnFailure';
-  if (reason === 'BackoffLimitExceeded' && restartsInPlace && recorded === undefined)
+  if (reason === 'BackoffLimitExceeded' && restartsInPlace(schedule) && recorded === undefined)
     return 'restartPolicy: OnFailure deleted the pod with its log, and restartPolicy: Never would keep it';
   return undefined;
 }

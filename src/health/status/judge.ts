@@ -4,7 +4,7 @@ import { spanText } from '#core/text/span-text.ts';
 import { formatInstant, type Instant, instant, later, latestOf } from '#core/time/instant.ts';
 import { excerpt } from '#kubernetes/pods/pod-cause.ts';
 import { judgeActiveRuns } from './active-runs.ts';
-import { type CauseAndLogs, deletedJobWarning, explainRetry, explainRun, latestWarning } from './causes.ts';
+import { type CauseAndLogs, deletedJobWarning, explainRun, latestWarning } from './causes.ts';
 import { explainFailure } from './failure-cause.ts';
 import {
   type Diagnosis,
@@ -16,6 +16,7 @@ import {
   SUCCEEDED,
   withProblem,
 } from './health.ts';
+import { explainRetry } from './retry.ts';
 import { byStart, outcomesOf, type RunOutcomes, type RunSeries, type SlotSearch } from './run-series.ts';
 import { type Streak, streakOf, streakText } from './streak.ts';
 
@@ -262,7 +263,7 @@ const SHOWS_RETRY: readonly Diagnosis['reason'][] = ['Succeeded', 'NoOutcome', '
 /** A retry does not change the health, because it often succeeds. */
 function withRetry(diagnosis: Diagnosis, { series, active, context }: Judged): Diagnosis {
   if (diagnosis.cause || !SHOWS_RETRY.includes(diagnosis.reason)) return diagnosis;
-  const [retry] = active.flatMap((run) => explainRetry(series, run, context.evidence) ?? []);
+  const [retry] = active.flatMap((run) => explainRetry(series, run, context) ?? []);
   return retry ? { ...diagnosis, ...retry } : diagnosis;
 }
 

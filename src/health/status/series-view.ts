@@ -5,12 +5,12 @@ import { createdAt, startOfRun } from '#core/decide/stuck-run.ts';
 import type { AnyEntry } from '#core/forecast/entries.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import type { Verdict } from '#core/model/verdict.ts';
-import { isFinished } from '#core/run/phase.ts';
+import { isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { NoRun, SeriesView } from '#health/history/record-runs.ts';
 import type { SlotRecord } from '#health/history/records.ts';
 import { judgeActiveRuns } from './active-runs.ts';
-import { deletedJobWarning, explainRun } from './causes.ts';
+import { type CauseAndLogs, deletedJobWarning, explainRun } from './causes.ts';
 import {
   type Diagnosis,
   type HealthContext,
@@ -20,6 +20,7 @@ import {
   WAS_SUSPENDED,
 } from './health.ts';
 import { findOverdue } from './judge.ts';
+import { explainRetry } from './retry.ts';
 import { outcomesOf, type RunSeries } from './run-series.ts';
 import { deletedFailureSlots } from './streak.ts';
 
@@ -195,6 +196,12 @@ function byDefault(
   return entry.schedule.suspended ? SUSPENDED : { outcome: 'missed', cause: NOT_STARTED };
 }
 
+/** Kubernetes deletes the pod of a Job that fails after restarts, so the history keeps the last attempt's error. */
+function explainActiveRun(series: RunSeries, run: Run, context: HealthContext): CauseAndLogs | undefined {
+  const found = judgeActiveRuns(series, { ...outcomesOf(series), active: [run], leftovers: [] }, context);
+  return found?.cause === undefined ? explainRetry(series, run, context) : found;
+}
+
 /** Presents a judged series to the run history. */
 export function viewOf(series: RunSeries, assessed: Assessed): SeriesView {
   const { context, diagnosis, applied } = assessed;
@@ -221,9 +228,7 @@ export function viewOf(series: RunSeries, assessed: Assessed): SeriesView {
       return byGroup(series, slot, found) ?? byDefault(series, assessed, slot, records, found);
     },
     causeOf: (run) =>
-      run.phase === 'failed'
-        ? explainRun(series, run, evidence)
-        : judgeActiveRuns(series, { ...outcomesOf(series), active: [run], leftovers: [] }, context),
+      run.phase === 'failed' ? explainRun(series, run, evidence) : explainActiveRun(series, run, context),
     readsLogs: evidence.logTail !== undefined,
     deletedFailures: () => (isUnhealthyReason(diagnosis) ? deletedFailureSlots(series, context) : []),
     causeOfDeleted: (slot) =>
