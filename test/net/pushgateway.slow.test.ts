@@ -1,35 +1,10 @@
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { freshTick, makeTickDirectory, tick } from '#test/cli/telemetry/ticking.ts';
-import { deadAddress } from '#test/support/receiver.ts';
+import { findProgram } from '#test/support/find-program.ts';
+import { PUSHGATEWAY, startMetricsServer } from '#test/support/metrics-server.ts';
 
-const PROGRAM = 'prometheus-pushgateway';
-const isThere = spawnSync(PROGRAM, ['--version']).status === 0;
-if (!isThere) console.log(`skipped: a real Pushgateway, since there is no ${PROGRAM} on the PATH`);
-
-async function isReady(url: string): Promise<boolean> {
-  try {
-    return (await fetch(`${url}/-/ready`)).ok;
-  } catch {
-    return false;
-  }
-}
-
-async function startGateway(): Promise<string> {
-  const url = await deadAddress();
-  const child = spawn(PROGRAM, [`--web.listen-address=${new URL(url).host}`], { stdio: 'ignore' });
-  onTestFinished(async () => {
-    child.kill('SIGKILL');
-    await once(child, 'close');
-  });
-  while (!(await isReady(url))) {
-    if (child.exitCode !== null) throw new Error(`${PROGRAM} ended with ${child.exitCode}`);
-    await sleep(50);
-  }
-  return url;
-}
+const isThere = findProgram(PUSHGATEWAY) !== undefined;
+if (!isThere) console.log(`skipped: a real Pushgateway, since there is no ${PUSHGATEWAY} on the PATH`);
 
 async function seriesAt(url: string, name: string): Promise<readonly string[]> {
   const text = await (await fetch(`${url}/metrics`)).text();
@@ -39,7 +14,7 @@ async function seriesAt(url: string, name: string): Promise<readonly string[]> {
 test.skipIf(!isThere)(
   'a real Pushgateway keeps the last completed tick when the next one fails',
   async () => {
-    const url = await startGateway();
+    const url = await startMetricsServer(PUSHGATEWAY);
     const done = await freshTick(['--pushgateway', url]);
     expect(done.code).toBe(0);
     expect(done.stderr).not.toContain('could not be sent');
