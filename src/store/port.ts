@@ -52,7 +52,7 @@ export type LogResult =
 export interface LogRequest {
   readonly tailLines?: number | undefined;
   readonly sinceSeconds?: number | undefined;
-  /** Goes on until the container ends. */
+  /** Continues until the container ends. */
   readonly follow: boolean;
   readonly signal: AbortSignal;
   /** The next piece is read once its promise is fulfilled. */

@@ -43,19 +43,24 @@ async function readCause(store: OpenedStore, job: KubeObject): Promise<string | 
 }
 
 /** The Job's failure policy matches exit code 64, with which every later tick would end too. */
-function isHopeless({ status }: KubeObject): boolean {
+function isPermanentFailure({ status }: KubeObject): boolean {
   return itemsAt(status, 'conditions').some((one) => textAt(one, 'reason') === 'PodFailurePolicy');
 }
 
 interface Tick extends AwaitedTick {
-  readonly isHopeless: boolean;
+  readonly isPermanentFailure: boolean;
 }
 
 async function readTick(store: OpenedStore, job: KubeObject): Promise<Tick> {
   const phase = jobPhase(job);
   const result = phase === 'succeeded' || phase === 'failed' ? phase : 'pending';
   const cause = result === 'succeeded' ? undefined : await readCause(store, job);
-  return { result, job: job.metadata.name, cause: cause ?? null, isHopeless: isHopeless(job) };
+  return {
+    result,
+    job: job.metadata.name,
+    cause: cause ?? null,
+    isPermanentFailure: isPermanentFailure(job),
+  };
 }
 
 /** Returns a function that reads the ticks that have started since its first call, oldest first. */
@@ -80,8 +85,8 @@ function causeReporter({ announce }: Ports): (tick: Tick) => void {
   };
 }
 
-/** A tick that has only just started says less than the failure before it. */
-function mostTelling(ticks: readonly Tick[]): Tick | undefined {
+/** Prefers a success, and then an earlier failure to a tick that has only just started. */
+function mostRelevant(ticks: readonly Tick[]): Tick | undefined {
   const success = ticks.find(({ result }) => result === 'succeeded');
   return success ?? ticks.findLast(({ cause }) => cause !== null) ?? ticks.at(-1);
 }
@@ -96,8 +101,8 @@ export async function awaitTick(store: OpenedStore, ports: Ports, seconds: numbe
   const report = causeReporter(ports);
   let latest: Tick | undefined;
   while (performance.now() < end && !ports.isStopped()) {
-    latest = mostTelling(await readTicks()) ?? latest;
-    if (latest?.result === 'succeeded' || latest?.isHopeless) break;
+    latest = mostRelevant(await readTicks()) ?? latest;
+    if (latest?.result === 'succeeded' || latest?.isPermanentFailure) break;
     if (latest) report(latest);
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }

@@ -1,4 +1,4 @@
-/** Works out the next revision of the release, and rejects wrong values. It writes nothing. */
+/** Computes the next revision of the release, and rejects wrong values. It writes nothing. */
 
 import type { OpenedStore, Ports } from '#app/ports.ts';
 import { invalidOptions } from '#app/result.ts';

@@ -1,4 +1,4 @@
-/** Reads the release that an installation replaces, and refuses those that it must not touch. */
+/** Reads the release that an installation replaces, and rejects those that it must not touch. */
 
 import { CONFIG_MAP } from '#app/load/installation.ts';
 import type { OpenedStore } from '#app/ports.ts';
@@ -54,7 +54,7 @@ export function undoCommand(helm: Helm, earlier: Revision | undefined): string {
   return hasWorked ? helm.suggest('rollback', earlier.number) : helm.suggest('uninstall');
 }
 
-function assertIsSettled(helm: Helm, revisions: readonly Revision[]): void {
+function assertIsNotChanging(helm: Helm, revisions: readonly Revision[]): void {
   const latest = revisions.at(-1);
   if (latest?.status === 'uninstalling') {
     const keep = helm.suggest('rollback', latest.number);
@@ -90,7 +90,7 @@ export async function readRelease(helm: Helm, store: OpenedStore): Promise<Relea
   const configMap = await readIfExists(store, CONFIG_MAP, RELEASE);
   if (configMap) assertIsOurs(configMap);
   const revisions = await readRevisions(helm);
-  assertIsSettled(helm, revisions);
+  assertIsNotChanging(helm, revisions);
   const revision = workingRevision(revisions);
   if (revision === undefined) return undefined;
   assertIsNoDowngrade(revision);

@@ -88,7 +88,7 @@ export function nextValues(earlier: JsonObject, flags: ValueFlags): JsonObject {
 }
 
 /**
- * An own image's tag follows the chart, so ticks would pull one that nobody has pushed. A pinned tag or digest would keep
+ * An own image's tag follows the chart, so ticks would pull one that was never pushed. A pinned tag or digest would keep
  * the old program under the new configuration.
  */
 export function assertImageIsChosen(earlier: JsonObject, earlierVersion: string, flags: ValueFlags): void {

@@ -11,7 +11,7 @@ import type { LogResult } from '#store/port.ts';
 export interface LogLine {
   readonly pod: string;
   readonly container: string;
-  /** Tells the line from those of the run's other containers and parallel pods. Empty if there are none. */
+  /** Distinguishes the line from those of the run's other containers and parallel pods. Empty if there are none. */
   readonly label: string;
   /** Masked and without control characters, but untrusted. */
   readonly text: string;
@@ -20,7 +20,7 @@ export interface LogLine {
 export type LogOptions = Optional<{
   /** Only this many lines from the end of each container's log. */
   tail: number;
-  /** Goes on until the run has ended. */
+  /** Continues until the run has ended. */
   follow: boolean;
   /** Only the log of this container. */
   container: string;

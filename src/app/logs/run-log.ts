@@ -134,7 +134,7 @@ export async function showRunLog(
   const viewer = { options, printer, say, hidden: new Set<string>() };
   const report = progressReporter(session);
   const end = performance.now() + seconds * 1000;
-  const goesOn = ({ isOver }: RunState): boolean =>
+  const continues = ({ isOver }: RunState): boolean =>
     options.follow === true &&
     !isOver &&
     !printer.isAtEnd() &&
@@ -146,7 +146,7 @@ export async function showRunLog(
   await printNewLogs(viewer, state, options.tail);
   // Pods that cannot be read at first are most likely forbidden. Later, it is a passing failure.
   const canFollow = state.unread === undefined;
-  while (canFollow && goesOn(state)) {
+  while (canFollow && continues(state)) {
     if (awaitsContainer(state)) await report(state.run);
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     state = await readRunState(session, kind, state.run);

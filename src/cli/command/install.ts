@@ -52,7 +52,7 @@ A first installation takes over no CronJob. A later call keeps all earlier value
     'Allow handovers and backups in one namespace': 'install --jobs-in shop --bucket backups/production',
   },
   exitCodes: {
-    1: 'the change was refused or not confirmed, or Helm failed',
+    1: 'the change was rejected or not confirmed, or Helm failed',
     3: 'the release is installed, but no tick has succeeded',
   },
   flags: FLAGS,

@@ -70,8 +70,8 @@ export function stateOf(first: FirstRuns, slot: Instant): NeededState {
   if (!runs.every(isFinished)) return 'running';
   if (runs.some(({ phase }) => phase === 'failed')) return 'failed';
   if (exclusionAt(timing, slot) !== undefined) return 'excluded';
-  const isOwed =
+  const isDue =
     slot > Math.max(schedule.anchor, timing.basesAfter) && latestAtOrBefore(timing, slot) === slot;
-  if (isOwed) return 'due';
+  if (isDue) return 'due';
   return hasDeletedFailure(first, slot) ? 'failed' : 'skipped';
 }

@@ -2,7 +2,7 @@ import { openFirsts } from '#core/after/open-firsts.ts';
 import type { ChangeSet, ScheduleChanges } from './change-set.ts';
 import type { SelfCheckContext, SelfCheckInput } from './check-facts.ts';
 
-/** Returns a check that a tick starts no slot of a follower before its first has succeeded. A backfill may be told to. */
+/** Returns a check that a tick starts no slot of a follower before its first has succeeded. Backfills are exempt. */
 export function firstChecker(
   { now }: ChangeSet,
   input: SelfCheckInput,

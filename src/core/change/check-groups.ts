@@ -8,7 +8,7 @@ interface GroupViolation {
   readonly what: string;
 }
 
-/** A tick creates at most one run in a concurrency group, and none unless it is free. A backfill may be told to. */
+/** A tick creates at most one run in a concurrency group, and none unless it is free. Backfills are exempt. */
 export function checkGroups(
   { schedules }: ChangeSet,
   input: SelfCheckInput,

@@ -1,8 +1,7 @@
 /** Checks `minutehand.dev/after` on its own object. `#core/after` looks at the schedule that it names. */
 
-import { afterText, firstNamedBy } from '#core/object/after.ts';
+import { afterText, canWaitForFirst, firstNamedBy } from '#core/object/after.ts';
 import { AFTER_ANNOTATION } from '#core/object/annotations.ts';
-import type { KubeObject } from '#core/object/object.ts';
 import { handoverAdvice } from './handover.ts';
 import type { Finding, Opened, Schedule, ScheduleKind, Settings } from './kind.ts';
 import { writerOf } from './writer.ts';
@@ -26,8 +25,8 @@ const ON_A_PLAN = afterFinding('warning', {
 });
 
 /** Reports the annotation on a kind that cannot wait. */
-function unsupportedKind({ kind }: KubeObject): Finding {
-  if (kind === 'Plan') return ON_A_PLAN;
+function unsupportedKind({ object: { kind }, restoreEvidence }: Schedule): Finding {
+  if (restoreEvidence !== undefined) return ON_A_PLAN;
   return afterFinding('warning', {
     what: `has no effect on the kind ${kind}`,
     fix: 'remove it; only a CronJob can wait for a success',
@@ -62,7 +61,7 @@ export function withAfterAnnotation(kind: ScheduleKind, opened: Opened, settings
   const { object, findings, timing } = schedule;
   const text = afterText(object);
   if (text === undefined) return opened;
-  if (object.kind !== 'CronJob') return misconfigured(schedule, unsupportedKind(object));
+  if (!canWaitForFirst(object)) return misconfigured(schedule, unsupportedKind(schedule));
   const writer = writerOf(kind, object, settings);
   if (writer.state === 'observed') return misconfigured(schedule, notHandedOver(kind, writer.actor));
   if (firstNamedBy(object) !== undefined) return opened;

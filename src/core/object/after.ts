@@ -9,15 +9,19 @@ export interface FirstName {
 
 const REFERENCE = /^(?:([Cc]ron[Jj]ob|[Pp]lan)\/)?([a-z0-9](?:[a-z0-9.-]{0,251}[a-z0-9])?)$/;
 
+export function canWaitForFirst({ kind }: KubeObject): boolean {
+  return kind === 'CronJob';
+}
+
 /** An empty annotation, as a chart renders it for an unset value, names nothing. */
 export function afterText({ metadata }: KubeObject): string | undefined {
   return metadata.annotations?.[AFTER_ANNOTATION]?.trim() || undefined;
 }
 
-/** Only a CronJob can wait. A bare name is always a CronJob, so that a new Plan of that name changes nothing. */
+/** A bare name is always a CronJob, so that a new Plan of that name changes nothing. */
 export function firstNamedBy(follower: KubeObject): FirstName | undefined {
   const text = afterText(follower);
-  if (text === undefined || follower.kind !== 'CronJob') return undefined;
+  if (text === undefined || !canWaitForFirst(follower)) return undefined;
   const [, kind, name] = REFERENCE.exec(text) ?? [];
   if (name === undefined) return undefined;
   return { kind: kind?.toLowerCase() === 'plan' ? 'Plan' : 'CronJob', name };

@@ -71,7 +71,7 @@ function hasRun(slot: Instant, starts: readonly Instant[], { next, isManaged }: 
   return starts.some((start) => start >= slot && start < end);
 }
 
-/** If an edit has removed the slot, ticks owe the new slots after it. Another controller begins at the edit. */
+/** If an edit has removed the slot, the new slots after it are due. Another controller begins at the edit. */
 function progressAfter(slot: Instant, { next, previous, isManaged, editedAt }: SeriesView): Progress {
   const through = isManaged || previous(slot) === slot ? slot : later(slot, editedAt);
   return { through, next: next(through) };

@@ -1,4 +1,4 @@
-/** Tells a chat about long pauses of backups, and about half a hand-back. A pause is not an alert: it has no wait and no recovery. */
+/** Reports long pauses of backups, and half a hand-back, to a chat. A pause is not an alert: it has no wait and no recovery. */
 
 import { hash32 } from '#core/object/hash.ts';
 import { keyId } from '#core/object/key.ts';

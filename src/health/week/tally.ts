@@ -91,7 +91,7 @@ function startsLate({ since, timing }: TimedSeries, { from, to }: Period): boole
   return timing === undefined || slotsIn(timing, from, Math.min(since, to), 1) > 0;
 }
 
-/** @param createdAt a schedule owes no slots from before its creation */
+/** @param createdAt a schedule has no slots from before its creation */
 export function tallyWeek(
   allSeries: readonly TimedSeries[],
   week: Period,

@@ -2,7 +2,7 @@
 
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
-import { itemsAt, memberAt, textMember } from '#core/object/value-at.ts';
+import { itemsAt, objectAt, textMember } from '#core/object/value-at.ts';
 import { markAsChanged, type RunChange, type RunChangeResult } from '#core/run/changed-run.ts';
 import { listed } from '#core/text/plural.ts';
 import { shellKeepsArguments } from '#kubernetes/api/command-mistakes.ts';
@@ -10,11 +10,6 @@ import { shellKeepsArguments } from '#kubernetes/api/command-mistakes.ts';
 /** No history limit applies to a Job that its CronJob does not control. */
 const TTL_SECONDS = 7 * 24 * 3600;
 const CONTAINER_LISTS = ['initContainers', 'containers'];
-
-function objectAt(parent: Json | undefined, member: string): JsonObject {
-  const value = memberAt(parent, member);
-  return isObject(value) ? value : {};
-}
 
 function nameOf(item: Json): string {
   return textMember(item, 'name') ?? '';

@@ -1,4 +1,4 @@
-/** Words the weekly summary, and cuts it to the size of a chat message. */
+/** Renders the weekly summary, and cuts it to the size of a chat message. */
 
 import { grouped, plural } from '#core/text/plural.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';

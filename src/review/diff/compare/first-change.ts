@@ -4,7 +4,7 @@ import type { SourcedObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { FirstChange } from '#review/diff/diff.ts';
 
-/** Returns undefined unless the schedule begins or ceases to wait for a first. */
+/** Returns undefined unless the schedule starts or stops waiting for a first. */
 export function firstChange(
   old: SourcedObject | undefined,
   fresh: SourcedObject | undefined,

@@ -21,11 +21,11 @@ import { FIRES_NOW_CAUSES } from '#review/diff/compare/fires-now.ts';
 import { GUARD_NAMES, OBJECT_CHANGES, STATUS_BASES, TOTAL_NAMES } from '#review/diff/diff.ts';
 import { OUTCOMES } from '#review/merge/outcomes.ts';
 
-/** A field that is always written, but that the output of earlier releases lacks. */
 function firstName() {
   return z.strictObject({ kind: z.enum(['CronJob', 'Plan']), name: z.string() });
 }
 
+/** A field that is always written, but that the output of earlier releases lacks. */
 function addedLater<T>(schema: z.ZodMiniType<T>): z.ZodMiniType<T> {
   return z.optional(schema) as z.ZodMiniType as z.ZodMiniType<T>;
 }

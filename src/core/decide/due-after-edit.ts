@@ -62,7 +62,7 @@ function readPastRecord(schedule: Schedule, handled: Instant, now: Instant): Pas
 }
 
 /** Corrects the lower bound of an outdated record, and pins a due slot that the calendar no longer has. */
-export function withOwedSlot(
+export function withSlotsDueAfterEdit(
   subject: Pick<Entry, 'kind' | 'schedule' | 'proved'>,
   now: Instant,
   graceSeconds: number,
