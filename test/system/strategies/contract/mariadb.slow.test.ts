@@ -79,6 +79,15 @@ describeWith(['mariadbd', 'mariadb-dump', 'helm'], 'MariaDB', async () => {
     expect(shop.site.newest().contents.excluded).toEqual(['database old']);
   });
 
+  test.each([
+    ['root', undefined, expect.stringMatching(/^\d{10}$/)],
+    ["the application's user", APP, undefined],
+  ])('a Backup by %s has an identity only if that login can read it', async (_login, role, identity) => {
+    const { site } = await given('', role);
+    succeeds(await site.take());
+    expect(site.newest().contents.identity).toEqual(identity);
+  });
+
   test('a MEMORY table is named in the record, and leaves the Plan healthy', async () => {
     const { site } = await given('CREATE TABLE sessions (id int) ENGINE MEMORY');
     succeeds(await site.take());

@@ -45,6 +45,14 @@ describeWith(['helm', 'rclone', 'busybox'], 'PostgreSQL', async () => {
       expect((await site.health()).state).toBe('healthy');
     });
 
+    test('a login that may not read the system identifier gets a healthy Backup without an identity', async () => {
+      const db = await Database.on(operated, OWNER);
+      await operated.sql('REVOKE EXECUTE ON FUNCTION pg_control_system() FROM PUBLIC', 'app');
+      const site = await backUp(db);
+      expect(site.newest().contents).toEqual({ databases: ['app'], compression: 'zstd' });
+      expect((await site.health()).state).toBe('healthy');
+    });
+
     test('PGDATABASE in the Secret db-backup records the other databases as excluded', async () => {
       const db = await Database.on(operated, OWNER);
       await operated.sql('CREATE DATABASE photos');
