@@ -75,6 +75,17 @@ export const DUPLICATE = `${SMALL} SET ROLE app;
   INSERT INTO member VALUES (7);
   UPDATE pg_index SET indisready = true, indisvalid = true WHERE indexrelid = 'member_once'::regclass;`;
 
+/** The rows violate checks on a table, a partitioned table and a domain, because their function has changed. */
+export const OUTDATED_CHECKS = `${SMALL} SET ROLE app;
+  CREATE FUNCTION most() RETURNS int LANGUAGE sql AS 'SELECT 100';
+  CREATE DOMAIN seat AS int CHECK (VALUE <= most());
+  CREATE TABLE "Booking" (id int CONSTRAINT fits CHECK (id <= most()) CONSTRAINT positive CHECK (id > 0), place seat);
+  CREATE TABLE visit (id int CONSTRAINT fits CHECK (id <= most())) PARTITION BY RANGE (id);
+  CREATE TABLE visit_rest PARTITION OF visit DEFAULT;
+  INSERT INTO "Booking" SELECT n, n FROM generate_series(1, 100) n;
+  INSERT INTO visit SELECT generate_series(1, 100);
+  CREATE OR REPLACE FUNCTION most() RETURNS int LANGUAGE sql AS 'SELECT 99';`;
+
 /** Loading this waits for as long as role gate exists. */
 export const GATED = `${SMALL} SET ROLE app;
   CREATE FUNCTION pass() RETURNS bool LANGUAGE plpgsql AS $$ BEGIN

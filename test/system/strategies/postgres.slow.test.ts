@@ -10,6 +10,7 @@ import {
   DUPLICATE,
   GATED,
   MIGRATION,
+  OUTDATED_CHECKS,
   RICH,
   SMALL,
   UNLOADABLE,
@@ -191,20 +192,32 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
     expect(await db.sql("SELECT pg_has_role('former', 'app', 'MEMBER')")).toBe('f');
   });
 
+  /** Runs the commands that a failed restore's message names, and returns their errors. */
+  async function rescue(db, message: string): Promise<string> {
+    const [, heading, page] = / see "(.*)" in (\S+\.md)/.exec(message);
+    const commands = await documentedCommands(page, heading);
+    const options = { cwd: db.directory, env: server.env, reject: false };
+    return (await execa('sh', ['-c', commands], options)).stderr;
+  }
+
+  test('rows that violate checks fail a restore, and the named commands load them and the valid checks', async () => {
+    const db = await backUp(server, OUTDATED_CHECKS);
+    const errors = await rescue(db, await db.changesNothing());
+    expect(errors.match(/ERROR:.*violate/g)).toHaveLength(3);
+    const state = `SELECT (SELECT count(*) FROM "Booking"), (SELECT count(*) FROM visit),
+      (SELECT string_agg(conname, ',') FROM pg_constraint WHERE contype = 'c' AND conname IN ('fits', 'positive'))`;
+    expect(await server.sql(state, `${db.name}_rescued`)).toBe('100|100|positive');
+  });
+
   test.each([
     ['a swap', {}],
     ['a restore in place', APP],
   ])('a duplicate fails %s and the test, and the named commands load every row', async (_, env) => {
     const db = await backUp(server, DUPLICATE, env);
     expect(failed(await db.verify())).toMatch(/member_once.*Repair that object in the source/);
-    const [, heading, page] = /member_once.* see "(.*)" in (\S+\.md)/.exec(await db.changesNothing());
-    const commands = await documentedCommands(page, heading);
-    const { stderr } = await execa('sh', ['-c', commands], {
-      cwd: db.directory,
-      env: server.env,
-      reject: false,
-    });
-    expect(stderr).toContain('errors ignored on restore: 1');
+    const message = await db.changesNothing();
+    expect(message).toContain('member_once');
+    expect(await rescue(db, message)).toContain('errors ignored on restore: 1');
     const counts = 'SELECT (SELECT count(*) FROM item), (SELECT count(*) FROM member)';
     expect(await server.sql(counts, `${db.name}_rescued`)).toBe('1|101');
   });
