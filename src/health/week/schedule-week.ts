@@ -49,6 +49,12 @@ function testsOf({ verification, history }: ScheduleHealth, { from, to }: Period
   return { newest: verification, failed: failures.reduce((sum, { count }) => sum + count, 0) };
 }
 
+/** The failure of an ended schedule counts in its own week. No later run could resolve it. */
+function needsAttention({ state, reason, freeze, isLongUnknown }: ScheduleHealth): boolean {
+  if (reason === 'RunFailed' && freeze?.state === 'ended') return false;
+  return isUnhealthy(state) || isLongUnknown === true;
+}
+
 /** @param entry undefined if the schedule cannot be parsed */
 export function scheduleWeek(
   row: ScheduleHealth,
@@ -57,7 +63,7 @@ export function scheduleWeek(
   now: Instant,
 ): ScheduleWeek {
   const week = weekBefore(now);
-  const { key, state, message, cause, history, isLongUnknown } = row;
+  const { key, state, message, cause, history } = row;
   const { labels = {}, annotations } = object.metadata;
   const triggers = triggersOf(entry);
   const allSeries = (history?.series ?? []).map((series) => ({
@@ -72,7 +78,7 @@ export function scheduleWeek(
     key,
     labels,
     health: state,
-    problem: isUnhealthy(state) || isLongUnknown ? { message, cause } : undefined,
+    problem: needsAttention(row) ? { message, cause } : undefined,
     isMuted: now < (mutedUntil(annotations?.[MUTE_ANNOTATION]) ?? now),
     pause: row.reason === 'Suspended' ? 'suspended' : row.freeze?.state,
     coverage: coverageOf(row, tally, (created ?? 0) >= week.to),

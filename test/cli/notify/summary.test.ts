@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { controllerReference } from '#core/object/owner.ts';
 import { cronJob } from '#test/support/manifests.ts';
 // biome-ignore lint/style/noRestrictedImports: the package entry has no subpath import
 import { createMinutehand, directoryStore, files } from '../../../src/index.ts';
@@ -57,6 +58,32 @@ test('a frozen and an ended schedule are named', async () => {
   ]);
   const { stdout } = await run([...SUMMARY, '--dry-run']);
   expect(stdout).toMatch(/Frozen: CronJob \S+payouts\nEnded: CronJob \S+campaign/);
+});
+
+test.each([
+  ['has ended', '2026-05-21..', false],
+  ['is only frozen', '2026-05-21..2026-06-20', true],
+])('a failure weeks ago of a schedule that %s (%s) is a problem: %s', async (_state, except, isProblem) => {
+  const { tick, run } = await notificationFixture([SLACK]);
+  const failedAt = '2026-05-20T03:00:00Z';
+  const metadata = { uid: 'promo', annotations: { 'minutehand.dev/except': except } };
+  const status = { lastScheduleTime: failedAt, lastSuccessfulTime: '2026-05-19T03:01:00Z' };
+  const promo = cronJob('promo', { metadata, status });
+  const failed = {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: {
+      name: `promo-${Date.parse(failedAt) / 60_000}`,
+      namespace: promo.metadata.namespace,
+      creationTimestamp: failedAt,
+      ownerReferences: [controllerReference(promo)],
+    },
+    status: { conditions: [{ type: 'Failed', status: 'True', lastTransitionTime: failedAt }] },
+  };
+  await tick(0, [promo, failed]);
+  const summary = JSON.parse((await run([...SUMMARY, '--dry-run', '-o', 'json'])).stdout);
+  expect(summary.schedules).toMatchObject([{ health: 'failing' }]);
+  expect(summary.verdict === 'problems').toBe(isProblem);
 });
 
 test("ticks never start the summary's own CronJob, and the summary leaves it out", async () => {
