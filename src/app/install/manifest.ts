@@ -4,7 +4,7 @@ import { type Candidate, candidatesAmong, DEFAULT_INSTALLATION } from '#app/load
 import type { Ports } from '#app/ports.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { itemsAt, objectAt, scalarTextsAt, textAt } from '#core/object/value-at.ts';
-import { tickContainer } from '#kubernetes/api/tick-cron-job.ts';
+import { sendsSummary, tickContainer } from '#kubernetes/api/tick-cron-job.ts';
 import { parseFile } from '#source/parse.ts';
 
 /** The CRDs and strategies are large, and say nothing about the release. */
@@ -29,6 +29,10 @@ export async function readManifest(ports: Ports, text: string): Promise<Manifest
 /** Whether the ticks run the program in ConfigMaps, and not an own image. */
 export function hasStoredProgram({ ticks }: Manifest): boolean {
   return itemsAt(tickContainer(ticks?.cronJob), 'command').length > 0;
+}
+
+export function summaryScheduleOf({ objects }: Manifest): string | undefined {
+  return textAt(objects.find(sendsSummary)?.spec, 'schedule');
 }
 
 export function namespacesOf({ objects, ticks }: Manifest): readonly string[] {

@@ -6,6 +6,8 @@ import { VERSION } from '#app/version.ts';
 import { withoutUrlPaths } from '#core/mask/known-secrets.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
+import { DIALECTS } from '#core/slot/dialect.ts';
+import { compileTiming } from '#core/slot/timing.ts';
 import { issueFinding } from '#kubernetes/api/issue.ts';
 import { checkJobTemplate } from '#kubernetes/api/job-template.ts';
 import { BUILT_CHART, type ProgramArchive, packProgram } from '#source/program-archive.ts';
@@ -59,6 +61,13 @@ function checkedSummary(ports: Ports, manifest: Manifest): ReleaseSummary {
   );
 }
 
+function assertSummaryScheduleIsValid({ weeklySummary: expression }: ReleaseSummary): void {
+  if (expression === null) return;
+  const compiled = compileTiming({ expression, dialect: DIALECTS.kubernetes, zone: 'UTC' });
+  if (!compiled.ok)
+    throw invalidOptions(`nothing was changed: notifications.summary is invalid: ${compiled.problem.what}`);
+}
+
 function assertFlagsApply({ bucket, jobsIn }: ValueFlags, { before, after }: NextRevision): void {
   const { runsPodsIn } = after;
   if (bucket !== undefined && runsPodsIn === 'all' && before?.runsPodsIn !== 'all')
@@ -94,6 +103,7 @@ export async function prepareRevision(
     before,
     after,
   };
+  assertSummaryScheduleIsValid(after);
   assertFlagsApply(flags, next);
   await assertNamespacesExist(store, namespacesOf(manifest));
   return next;

@@ -10,6 +10,7 @@ import {
   type Manifest,
   type Namespaces,
   namespacesGranting,
+  summaryScheduleOf,
 } from './manifest.ts';
 
 /** What a release does, and what its account may do. It has no URL. */
@@ -29,6 +30,8 @@ export interface ReleaseSummary {
   /** Buckets and claims. */
   readonly backups: readonly string[];
   readonly alerts: readonly { readonly type: string; readonly alertAfterSeconds: number }[];
+  /** Its cron expression. */
+  readonly weeklySummary: string | null;
   readonly heartbeat: boolean;
 }
 
@@ -59,6 +62,7 @@ export function summarize({ kinds }: Registry, manifest: Manifest): ReleaseSumma
     readsLogsIn: hasRoles ? namespacesGranting(manifest, 'get', ['pods/log']) : null,
     backups: destinationsOf(manifest),
     alerts: sinks.map((sink) => ({ type: sink.type, alertAfterSeconds: alertAfterOf(sink, config) })),
+    weeklySummary: summaryScheduleOf(manifest) ?? null,
     heartbeat: hasHeartbeat(installation),
   };
 }

@@ -11,6 +11,7 @@ import type { Evaluation } from '#app/tick/tick.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { objectsOf } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { plainBody } from '#health/render/notify/chat.ts';
 import { type Notification, summaryOf } from '#health/render/notify/notification.ts';
 import { READY_TEMPLATES } from '#health/render/notify/templates.ts';
@@ -58,10 +59,20 @@ export interface SummaryResult
 const TIMEOUT_MS = 15_000;
 const UNREAD: readonly Diagnostic['code'][] = ['ListUnreadable', 'ForecastUnreadable', 'NamespaceFallback'];
 
-function chatSinks({ config }: Evaluation, { sink, dryRun }: SummaryOptions): readonly SinkSettings[] {
+function chatSinks(
+  { config, installation, hasConfig }: Evaluation,
+  { sink, dryRun }: SummaryOptions,
+): readonly SinkSettings[] {
   const chats = (config.notifications?.sinks ?? []).filter(isChatSink);
   if (chats.length > 0) return sinksNamed(chats, sink);
   if (dryRun !== undefined && sink === undefined) return [];
+  if (installation.state === 'found' && !hasConfig) {
+    const namespace = installation.cronJob.metadata.namespace ?? '';
+    const command = shell`minutehand run cronjob/minutehand-summary -n ${namespace}`;
+    throw invalidOptions(
+      `only the installation's pods have the URLs of its sinks: set the chart's value notifications.summary and run ${command}, or print the summary with \`dryRun\``,
+    );
+  }
   throw invalidOptions(
     'no chat sink is configured: pass `config` with one of the type slack, teams, telegram, discord or ntfy, or print the summary with `dryRun`',
   );

@@ -19,11 +19,12 @@ function programText({ image, storedProgram }: ReleaseSummary): string {
   return storedProgram ? `in ConfigMaps, on ${image}` : image;
 }
 
-function alertsText({ alerts }: ReleaseSummary): string {
+function alertsText({ alerts, weeklySummary }: ReleaseSummary): string {
   const sinks = alerts.map(({ type, alertAfterSeconds: wait }) =>
     wait === 0 ? type : `${type}, after ${spanText(wait)} without a success`,
   );
-  return sinks.join('; ') || 'off';
+  const summary = weeklySummary === null ? [] : [`a summary at ${weeklySummary} UTC`];
+  return [...sinks, ...summary].join('; ') || 'off';
 }
 
 /** A new user does not know that kind yet. */

@@ -31,6 +31,7 @@ const FLAG_BY_OPTION = new Map([
   ['backupFirst', '--backup-first'],
   ['despiteExclusion', '--despite-exclusion'],
   ['despiteRunning', '--despite-running'],
+  ['dryRun', '--dry-run'],
   ['fromNamespace', '--from-namespace'],
   ['lost', '--lost'],
   ['namespace', '-n NAMESPACE'],

@@ -24,6 +24,13 @@ testOnSite(
     const values = `--set notifications.url=${url} --set notifications.summary=@weekly`;
     const refused = await site.minutehand(`install --yes ${values} --set notifications.type=webhook`);
     expect(refused.output).toContain('notifications.summary needs a chat sink');
+    const invalid = await site.minutehand(
+      `install --dry-run ${values} --set notifications.summary=@fortnightly`,
+    );
+    expect(invalid.output).toContain('notifications.summary is invalid');
+    expect((await site.minutehand(`install --dry-run ${values}`)).output).toContain(
+      'a summary at @weekly UTC',
+    );
 
     await site.install(values);
     // The account may not read Secrets, which must not make the week incomplete.
@@ -33,6 +40,11 @@ testOnSite(
     );
     const preview = await site.minutehand('notify summary --dry-run');
     expect(preview.output).toMatch(/Last successful tick.*shop\/report/s);
+    const advice = (await site.minutehand('notify summary')).output;
+    const [run] = /run cronjob\S+ -n minutehand/.exec(advice);
+    const sent = received.length;
+    expect((await site.minutehand(`${run} --wait 90s`)).code).toBe(0);
+    expect(received).toHaveLength(sent + 1);
     const suspension = await site.minutehand('suspend --all -n minutehand');
     expect(suspension.output).toContain('minutehand-summary was left out');
 
