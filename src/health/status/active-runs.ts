@@ -80,6 +80,12 @@ function findLongRun(series: RunSeries, { runs, usual }: TimedRuns, now: Instant
   return findStuckRun(candidates, { ...series, usual }, now);
 }
 
+function longRunAdvice(series: RunSeries, { since }: StuckRun, now: Instant): string {
+  const blocksSlot = series.forbidsOverlap && (series.next(since) ?? Infinity) <= now;
+  const effect = blocksSlot ? ', and blocks later slots until it ends or you delete it' : '';
+  return `${effect}; if that is normal, ${hasDeclaredLimit(series) ? 'raise' : 'set'} ${MAX_DURATION_ANNOTATION}`;
+}
+
 function tooLong(
   series: RunSeries,
   outcomes: RunOutcomes,
@@ -92,8 +98,7 @@ function tooLong(
   if (stuck === undefined) return undefined;
   const { run, ...diagnosis } = stuck;
   const mayBeNormal = diagnosis.reason === 'RunTooLong' && !outcomes.leftovers.includes(run);
-  const advice = `; if that is normal, ${hasDeclaredLimit(series) ? 'raise' : 'set'} ${MAX_DURATION_ANNOTATION}`;
-  const message = mayBeNormal ? diagnosis.message + advice : diagnosis.message;
+  const message = mayBeNormal ? diagnosis.message + longRunAdvice(series, stuck, now) : diagnosis.message;
   return { ...diagnosis, message, ...explainRun(series, run, evidence) };
 }
 

@@ -332,3 +332,13 @@ test.each([
   const [{ message }] = assessHealth(tick(now, [change(daily(time('03:00'), YESTERDAY)), job('03:00')]));
   expect(message).toContain(`if that is normal, ${verb} minutehand.dev/max-duration`);
 });
+
+test.each([
+  ['Forbid', true],
+  ['Allow', false],
+])('a long run under %s is said to block the later slots: %s', (concurrencyPolicy, blocks) => {
+  const [{ reason, message }] = assessHealth(
+    tick(now, [hourly('03:00', '02:01', { concurrencyPolicy }), job('03:00')]),
+  );
+  expect([reason, message.includes('blocks later slots')]).toEqual(['RunTooLong', blocks]);
+});
