@@ -18,16 +18,20 @@ const STORAGE_SWITCH =
   /(?:(?:persistence|pvcs|claims|volumes)(?:\.[\w-]+|\[[^\]]*\])?|persistent\w*|storage|pvc|claim(?:Templates?)?|volume)\.\w+$/i;
 
 /** A switch that was on and is removed counts too, because the chart's default is unknown. */
-function turnsStorageOff({ path, before, after }: ValueChange): boolean {
+function isStorageTurnedOff({ path, before, after }: ValueChange): boolean {
   if (!STORAGE_SWITCH.test(path)) return false;
   const on = /disabled?$/.test(path) ? 'false' : 'true';
   return after === undefined ? String(before) === on : String(after) !== on;
 }
 
+export function turnsStorageOff({ switches = [] }: UnresolvedChange): boolean {
+  return switches.some(isStorageTurnedOff);
+}
+
 /** A build that breaks or is repaired may have schedules that were not compared. */
 export function isRelevantInput(one: UnresolvedChange): boolean {
   if (showsSchedule(one) || one.change === 'unknown' || one.holdsData) return true;
-  if (one.switches?.some(turnsStorageOff)) return true;
+  if (turnsStorageOff(one)) return true;
   return isRepositoryError(one) && one.change !== 'changed';
 }
 

@@ -44,12 +44,20 @@ it.each<[string, object, Files]>([
   ['a ConfigMap reads it', { configMapGenerator: ENV.secretGenerator }, IGNORED],
   ['it is a resource', { resources: ['job.yaml', 'secrets.env'] }, IGNORED],
   ['it is outside the repository', generator({ envs: ['../../secrets.env'] }), IGNORED],
-  ['Flux builds from Git', ENV, { ...IGNORED, 'cluster/all.yaml': flux('shop') }],
-  ['Argo CD builds from Git', ENV, { ...IGNORED, 'argo/shop.yaml': argo('shop', { path: 'shop' }) }],
 ])('a missing file fails the build if %s', async (_, fields, more) => {
   const { guards, unresolved } = await review(BASE, withShop(fields, more));
   expect(guards).toContain('invalid');
   expect(unresolved).toContainEqual(
     expect.objectContaining({ reason: 'build-failed', message: expect.stringContaining('secrets.env') }),
   );
+});
+
+it.each([
+  ['Flux', { 'cluster/all.yaml': flux('shop') }],
+  ['Argo CD', { 'argo/shop.yaml': argo('shop', { path: 'shop' }) }],
+])('an ignored file fails a build by %s, and the message says why', async (_, deployer) => {
+  const { guards, unresolved } = await review(BASE, withShop(ENV, { ...IGNORED, ...deployer }));
+  expect(guards).toContain('invalid');
+  const message = expect.stringContaining('Git ignores shop/secrets.env');
+  expect(unresolved).toContainEqual(expect.objectContaining({ reason: 'build-failed', message }));
 });

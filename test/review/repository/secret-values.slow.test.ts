@@ -177,10 +177,19 @@ it.each<[string, boolean | undefined, boolean | undefined, boolean]>([
     };
     const { code, relevant, comment } = await review(side(before), side(after));
     expect([code, relevant]).toEqual([0, isShown]);
-    if (isShown)
-      expect(await comment()).toContain(`${path}: ${before ?? '(not set)'} → ${after ?? '(not set)'}`);
+    if (!isShown) return;
+    const text = await comment();
+    expect(text).toMatch(/^## .*1 change that may delete storage/m);
+    expect(text).toContain(`${path}: ${before ?? '(not set)'} → ${after ?? '(not set)'}`);
   },
 );
+
+it('an untouched release behind a failed build is not reported as removed', async () => {
+  const broken = { 'app/kustomization.yaml': 'resources: [shop.yaml, missing.yaml]' };
+  const { code, comment } = await review(withFlux({}), { ...withFlux({}), ...broken });
+  expect(code).toBe(3);
+  expect(await comment()).toMatch(/HelmRelease \S+ is removed, or hidden by the failed build/);
+});
 
 function withMissingDependency(values: object): Files {
   const dependencies = [{ name: 'db', version: '1.0.0', repository: 'https://charts.example.invalid' }];

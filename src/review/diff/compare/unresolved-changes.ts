@@ -210,11 +210,19 @@ export function unresolvedChanges(
   return changes.sort(byEvidence);
 }
 
-export function unresolvedSentence(one: UnresolvedChange): string {
-  const { object, file, message, change, target, reason } = one;
-  if (reason === 'target-not-found') return message;
+function breaksBuild({ reason, change }: UnresolvedChange): boolean {
+  return change === 'added' && (reason === 'build-failed' || reason === 'missing-path');
+}
+
+function subjectOf({ object, file, target }: UnresolvedChange): string {
   const input = file === '-' ? 'the repository' : 'file';
-  const subject = `${object === undefined ? input : keyText(object)}${target === undefined ? '' : ` in ${target}`}`;
+  return `${object === undefined ? input : keyText(object)}${target === undefined ? '' : ` in ${target}`}`;
+}
+
+export function unresolvedSentence(one: UnresolvedChange, all: readonly UnresolvedChange[]): string {
+  const { message, change, reason } = one;
+  if (reason === 'target-not-found') return message;
+  const subject = subjectOf(one);
   // For these reasons, `change` refers to the failure. The object itself may exist on both sides.
   if (reason === 'build-failed' || reason === 'missing-path') {
     if (change === 'added') return `${subject} does not build: ${message}`;
@@ -222,6 +230,8 @@ export function unresolvedSentence(one: UnresolvedChange): string {
   }
   if (one.isRenderedOnOtherSide)
     return `${subject} ${change === 'added' ? 'is no longer rendered' : 'was not rendered before this change'}: ${message}`;
+  if (change === 'removed' && all.some(breaksBuild))
+    return `${subject} is removed, or hidden by the failed build: ${message}`;
   return `${subject} ${change === 'unknown' ? 'not compared' : change}: ${message}`;
 }
 

@@ -151,11 +151,12 @@ export function diffDiagnostics(
     const { object, file, line, values, touchesSchedule } = one;
     const isTripped =
       trips('unresolved', object) || (touchesSchedule && trips('unresolved-schedule', object));
+    const sentence = unresolvedSentence(one, comparison.unresolved);
     return {
       code: 'Unresolved',
       severity: isTripped ? 'error' : 'warning',
       place: { file, line, column: 1 },
-      what: [`not evaluated: ${unresolvedSentence(one)}`, ...values.map(valueChangeText)].join('; '),
+      what: [`not evaluated: ${sentence}`, ...values.map(valueChangeText)].join('; '),
       ...(object === undefined ? {} : { object }),
     };
   });

@@ -7,7 +7,7 @@ import {
   valueChangeText,
 } from '#review/diff/compare/unresolved-changes.ts';
 import type { Diff, Tripped } from '#review/diff/diff.ts';
-import { showsSchedule, tripsGuard } from '#review/diff/relevance.ts';
+import { showsSchedule, tripsGuard, turnsStorageOff } from '#review/diff/relevance.ts';
 
 const MAX_VALUES = 20;
 const MAX_KEYS = 5;
@@ -27,12 +27,14 @@ export function unresolvedHeadline({ unresolved }: Diff): readonly string[] {
   const changes = unresolved.filter(({ reason }) => reason !== 'target-not-found');
   const lost = unresolved.length - changes.length;
   const touching = changes.filter(showsSchedule).length;
-  const others = changes.length - touching;
+  const withStorage = changes.filter((one) => !showsSchedule(one) && turnsStorageOff(one)).length;
+  const others = changes.length - touching - withStorage;
   const parts = [
     ...(lost > 0 ? [`${plural(lost, 'target that is', 'targets that are')} no longer found`] : []),
     ...(touching > 0
       ? [plural(touching, 'change that touches a schedule', 'changes that touch a schedule')]
       : []),
+    ...(withStorage > 0 ? [`${plural(withStorage, 'change')} that may delete storage`] : []),
     ...(others > 0 ? [`${plural(others, 'change')} with no sign of a schedule`] : []),
   ];
   return [`Not evaluated: ${parts.join(', and ')}.`];
@@ -58,9 +60,9 @@ function detailsOf(one: UnresolvedChange, isTripped: boolean): readonly string[]
   return [...lines, `changed: ${listed(keys, isTripped ? MAX_KEYS_OF_GUARD : MAX_KEYS)}`];
 }
 
-function lineOf(one: UnresolvedChange, tripped: readonly Tripped[]): UnresolvedLine {
+function lineOf(one: UnresolvedChange, diff: Diff, tripped: readonly Tripped[]): UnresolvedLine {
   const place = maskedText(`${one.file}:${one.line}`);
-  const text = maskedText(unresolvedSentence(one));
+  const text = maskedText(unresolvedSentence(one, diff.unresolved));
   return { place, text, values: detailsOf(one, tripsGuard(one, tripped)).map(maskedText), edit: one.edit };
 }
 
@@ -76,7 +78,7 @@ export function unresolvedLines(
   limit: number,
 ): readonly UnresolvedLine[] {
   const unresolved = diff.unresolved.filter((one) => !isListedAsProblem(one, diff));
-  const lines = unresolved.slice(0, limit).map((one) => lineOf(one, tripped));
+  const lines = unresolved.slice(0, limit).map((one) => lineOf(one, diff, tripped));
   const rest = unresolved.length - limit;
   return rest > 0 ? [...lines, { text: `${rest} more; -o json lists all`, values: [] }] : lines;
 }

@@ -244,16 +244,19 @@ function isInline(reference: string): boolean {
   return /\n|^\s*\{/.test(reference) && !isRemote(reference);
 }
 
-/** Whether a pipeline supplies the file: Git ignores it, and neither Flux nor Argo CD runs the build. */
-function isSuppliedLater(reference: string, { checkout, directory, hasOnlyGit, home }: Draft): boolean {
-  if (hasOnlyGit || home !== undefined || isRemote(reference) || posix.isAbsolute(reference)) return false;
+function isIgnoredFile(reference: string, { checkout, directory, home }: Draft): boolean {
+  if (home !== undefined || isRemote(reference) || posix.isAbsolute(reference)) return false;
   const path = joinPaths(directory, reference);
   return !checkout.has(path) && isIgnoredByGit(path, checkout);
 }
 
-/** A Secret's file that is supplied later gets a placeholder. As a line of `envs`, it marks the keys as unknown. */
+/** A pipeline supplies a Secret's ignored file, so it gets a placeholder. As a line of `envs`, that marks the keys as unknown. */
 async function stageFieldFile(reference: string, draft: Draft): Promise<string> {
-  if (!draft.isSecret || !isSuppliedLater(reference, draft)) return stageFile(reference, draft);
+  if (!draft.isSecret || !isIgnoredFile(reference, draft)) return stageFile(reference, draft);
+  if (draft.hasOnlyGit)
+    throw buildFailed(
+      `Git ignores ${joinPaths(draft.directory, reference)}, but Flux and Argo CD build only from Git; commit it encrypted, or create the Secret in another way`,
+    );
   return addFile(`${PLACEHOLDER_PREFIX}${digest(draft.directory, reference)}=\n`, {}, draft);
 }
 
