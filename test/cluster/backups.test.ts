@@ -1,5 +1,3 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { backUp, deletePlan, editClass, endPods, restore, tickOneWriteAtATime } from './backups/chain.ts';
 import {
@@ -22,8 +20,7 @@ import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { BUNDLED_CRD_DIRECTORY, readDefinitions } from './world/definitions.ts';
 
 /** Cozystack's own CRDs. They are not part of this repository, so their tests are skipped without them. */
-const SHARED = '../shared/upstream-crds';
-const UPSTREAM = join(import.meta.dirname, '..', '..', SHARED);
+const UPSTREAM = process.env['MINUTEHAND_TEST_UPSTREAM_CRDS'];
 const MINUTES = 300_000;
 
 async function onlyName(list: Promise<readonly { readonly name: string }[]>): Promise<string> {
@@ -185,7 +182,7 @@ describeOnServer(
   { also: ['kube-controller-manager'] },
 );
 
-if (existsSync(UPSTREAM)) {
+if (UPSTREAM) {
   describeOnServer(
     "backups with Cozystack's upstream CRDs",
     () => {
@@ -227,7 +224,7 @@ if (existsSync(UPSTREAM)) {
     { also: ['kube-controller-manager'] },
   );
 } else {
-  const skipped = `backups with Cozystack's upstream CRDs: needs the directory ${SHARED}`;
+  const skipped = "backups with Cozystack's upstream CRDs: needs MINUTEHAND_TEST_UPSTREAM_CRDS";
   console.warn(`SKIPPED ${skipped}`);
   describe(skipped, () => {
     test.skip(skipped);

@@ -1,5 +1,3 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
@@ -13,8 +11,7 @@ import { isWrite, lineOf, requestsSentTo, type SentRequests } from './world/sent
 import { DAILY, daysAfter, NOW, SLOT } from './world/times.ts';
 
 /** The operators' own CRDs. They are not part of this repository, so the tests are skipped without them. */
-const SHARED = '../shared/upstream-crds';
-const FOLDER = join(import.meta.dirname, '..', '..', SHARED);
+const FOLDER = process.env['MINUTEHAND_TEST_UPSTREAM_CRDS'];
 const NAMESPACE = 'vault-a';
 const DAYS = 3;
 
@@ -161,9 +158,9 @@ function describeUpstream(): void {
   });
 }
 
-if (existsSync(FOLDER)) describeUpstream();
+if (FOLDER) describeUpstream();
 else {
-  const skipped = `the operators' upstream CRDs: needs the directory ${SHARED}, which is absent`;
+  const skipped = "the operators' upstream CRDs: needs MINUTEHAND_TEST_UPSTREAM_CRDS";
   console.warn(`SKIPPED ${skipped}`);
   test.skip(skipped);
 }

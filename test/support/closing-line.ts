@@ -8,7 +8,7 @@ interface Counts {
 
 /** The only reasons for which CI may skip a test. Every other skip means that a program is missing. */
 const ALLOWED_SKIP =
-  /needs Kubernetes 1\.|upstream-crds|root may read|unsupported Node|expected failure|MINUTEHAND_TEST_TIMESCALE/;
+  /needs Kubernetes 1\.|MINUTEHAND_TEST_UPSTREAM_CRDS|root may read|unsupported Node|expected failure|MINUTEHAND_TEST_TIMESCALE/;
 
 /** Names a skipped test, and returns whether the run may pass without it. */
 function reportSkip(test: TestCase): boolean {
