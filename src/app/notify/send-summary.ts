@@ -67,7 +67,7 @@ function chatSinks(
   if (chats.length > 0) return sinksNamed(chats, sink);
   if (dryRun !== undefined && sink === undefined) return [];
   if (installation.state === 'found' && !hasConfig) {
-    const namespace = installation.cronJob.metadata.namespace ?? '';
+    const { namespace } = keyOf(installation.configMap.object);
     const command = shell`minutehand run cronjob/minutehand-summary -n ${namespace}`;
     throw invalidOptions(
       `only the installation's pods have the URLs of its sinks: set the chart's value notifications.summary and run ${command}, or print the summary with \`dryRun\``,
