@@ -46,6 +46,8 @@ function masked(value: string, mask: Mask): string {
 
 /** Temporary placeholders are delimited by Unicode noncharacters, which no pattern treats as part of a word. */
 const HIDDEN = /\uFDD0(\d+)\uFDD1/g;
+/** Secrets that touch count as one, because a capture's stand-ins for them would form one word. */
+const ADJACENT_HIDDEN = /(?:\uFDD0\d+\uFDD1)+/g;
 /** Noncharacters in the input must not be mistaken for placeholders. */
 const NONCHARACTER = /[\uFDD0\uFDD1]/g;
 
@@ -70,17 +72,13 @@ export function maskText(text: string, mask: Mask): string {
   // The secrets are numbered at the end, because one can contain another.
   const secrets: string[] = [];
   const hide = (secret: string): string => `\uFDD0${secrets.push(secret) - 1}\uFDD1`;
-  const reveal = (part: string, show: (secret: string) => string): string =>
-    part.replace(HIDDEN, (token, index: string) => {
-      const secret = secrets[Number(index)];
-      return secret === undefined ? token : show(secret);
-    });
+  const reveal = (part: string): string =>
+    part.replace(HIDDEN, (_token, index: string) => reveal(secrets[Number(index)] ?? ''));
   let hidden = text.replace(NONCHARACTER, '\uFFFD');
   for (const form of SECRET_FORMS) hidden = hideForm(hidden, form, hide);
   if (mask.known) hidden = hideForm(hidden, mask.known, hide);
   hidden = hidden.replace(LONG_WORD, (word) => hideWord(word, hide, mask));
-  const whole = (secret: string): string => reveal(secret, whole);
-  return reveal(hidden, (secret) => masked(whole(secret), mask));
+  return hidden.replace(ADJACENT_HIDDEN, (tokens) => masked(reveal(tokens), mask));
 }
 
 /** Joins an object's name and a message. After a name such as `secrets`, a colon would get the next word masked. */

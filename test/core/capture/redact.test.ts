@@ -60,6 +60,13 @@ describe('masking a redacted value gives the same result as masking the original
     );
   });
 
+  test('for two secrets that touch', () => {
+    const text = '--token=hunter2.Authorization: Bearer hunter2.--token=-----BEGIN KEY----- ';
+    const expected = '--token=(masked 1) Bearer (masked 2)';
+    expect(maskText(text, newMask())).toBe(expected);
+    expect(maskText(newRedactor([]).text(text), newMask())).toBe(expected);
+  });
+
   test.each([
     '--token=-----BEGIN KEY----- ',
     'token -----BEGIN KEY----- --token=hunter2 ',
