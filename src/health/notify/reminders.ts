@@ -1,5 +1,6 @@
 /** Decides which open alerts a chat is reminded of, and when. */
 
+import { isFinalFailure } from '#health/status/freeze.ts';
 import { LONG_PAUSE_SECONDS } from '#health/status/health.ts';
 import type { Alert, View } from './alerts.ts';
 import { isCatchingUp } from './urgency.ts';
@@ -14,8 +15,7 @@ const TICK_SECONDS = 60;
 export function needsReminders({ id, reason }: Alert, { observations }: View): boolean {
   const seen = observations.get(id);
   const isDip = seen?.health === 'unknown' && seen.hasOnlyDips === true;
-  const isFinal = reason === 'RunFailed' && seen?.freeze?.state === 'ended';
-  return reason !== 'FailingIntermittently' && !isDip && !isFinal;
+  return reason !== 'FailingIntermittently' && !isDip && !isFinalFailure(reason, seen?.freeze);
 }
 
 /** Marks the alert's reminder as due. It stays due until it is sent or no longer needed. */

@@ -24,6 +24,11 @@ export function findFreeze(
   return { isExcluded: true, ...(dropsSlot && { freeze: { state: 'frozen', until } }) };
 }
 
+/** Whether the last run of an ended schedule has failed, so that no later run can resolve the failure. */
+export function isFinalFailure(reason: string, freeze: Freeze | undefined): boolean {
+  return reason === 'RunFailed' && freeze?.state === 'ended';
+}
+
 export function freezeText(freeze: Freeze): string {
   return freeze.state === 'ended'
     ? 'the schedule has ended'

@@ -6,6 +6,7 @@ import type { Verification } from '#core/kind/restore-evidence.ts';
 import { MUTE_ANNOTATION, mutedUntil } from '#core/object/mute.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { isFinalFailure } from '#health/status/freeze.ts';
 import { type HealthState, isUnhealthy, type ScheduleHealth } from '#health/status/health.ts';
 import { type Period, type Tally, tallyWeek, weekBefore } from './tally.ts';
 
@@ -49,9 +50,9 @@ function testsOf({ verification, history }: ScheduleHealth, { from, to }: Period
   return { newest: verification, failed: failures.reduce((sum, { count }) => sum + count, 0) };
 }
 
-/** The failure of an ended schedule counts in its own week. No later run could resolve it. */
+/** The failure of an ended schedule counts only in its own week. */
 function needsAttention({ state, reason, freeze, isLongUnknown }: ScheduleHealth): boolean {
-  if (reason === 'RunFailed' && freeze?.state === 'ended') return false;
+  if (isFinalFailure(reason, freeze)) return false;
   return isUnhealthy(state) || isLongUnknown === true;
 }
 

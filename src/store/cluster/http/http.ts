@@ -104,7 +104,7 @@ function textOf(chunks: readonly Buffer[], { 'content-encoding': encoding }: Inc
   return text;
 }
 
-/** The timeout of a request that is cancelled once its stream has begun. */
+/** A request's timeout, which `lift` removes once the stream has begun. */
 function streamDeadline(timeoutMs: number, own: AbortSignal) {
   const late = new AbortController();
   const timer = setTimeout(() => late.abort(new DOMException('', 'TimeoutError')), timeoutMs).unref();
