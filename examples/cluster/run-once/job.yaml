@@ -41,7 +41,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: tick
-          image: minutehand:0.9.0
+          image: minutehand:0.10.0
           args: [reconcile, --config, /config/config.yaml]
           terminationMessagePolicy: FallbackToLogsOnError
           resources:
