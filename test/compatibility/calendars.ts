@@ -43,6 +43,22 @@ const CALENDARS: readonly Calendar[] = [
     '..2027-05-31',
     '2027-03-28..',
   ].map((except) => ({ schedule, cron: '0 6,18 * * *', except, zone })),
+  ...['B#1', 'B#4,B#-1', 'B#-3', 'B#20', '2027-01-04/14'].map((days) => ({
+    schedule,
+    cron: `0 9 ${days} * *`,
+    zone,
+  })),
+  // A holiday moves a business day. A freeze and an open end drop it.
+  ...[
+    '2027-04-01',
+    '2027-04-29..2027-05-04',
+    '* * * * MON',
+    '2027-04-01..2027-04-20',
+    '2027-04-01T06:00..2027-04-01T12:00',
+    '..2027-04-01',
+  ].map((except) => ({ schedule, cron: '0 9 B#1,B#-1 * *', except, zone })),
+  { schedule, cron: '0 9 2027-01-04/14 * *', except: '2027-04-12', zone },
+  { schedule: 'Plan shop/report', cron: 'H H B#-1 * *', except: '2027-03-31', zone },
 ];
 
 /** Two days before the clocks change in Berlin. */

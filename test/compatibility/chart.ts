@@ -5,7 +5,7 @@ import { parse, parseAllDocuments } from 'yaml';
 import { type Facts, RELEASED, RELEASES, valueFacts } from './interfaces.ts';
 
 const GIVEN =
-  /= \S*given\S*$|^\.(kind|config|job\.activeDeadlineSeconds)\b|\.(suspend|completions|imagePullPolicy|cpu|memory) =|DeadlineSeconds = \d+$|\/aggregate-to-\w+ =|= (minutehand-heartbeat|MINUTEHAND_PING_URL)$|^\.data\.trial =/;
+  /= \S*given\S*$|^\.(kind|config|job\.activeDeadlineSeconds)\b|\.(suspend|completions|imagePullPolicy|cpu|memory) =|DeadlineSeconds = \d+$|\/aggregate-to-\w+ =|= (minutehand-heartbeat|MINUTEHAND_PING_URL)$|^\.data\.trial =|^\.spec\.schedule = 0 8 \* \* 1$/;
 const OF_TRIAL = /given|\.(trial|suspend|lease) =/;
 
 /**

@@ -1,7 +1,7 @@
 /**
  * Holds every commit to the releases 0.1.0 (df14d49), 0.2.0 (both a7072dc9 and 56adae44), 0.3.0 (12aafbc0),
- * 0.4.0 (90aea41f), 0.5.0 (3b259523), 0.6.0 (ddc4c1f1), 0.7.0 (65c9f46a) and 0.8.0 (6c0fee53).
- * Additions pass; removals and renames fail.
+ * 0.4.0 (90aea41f), 0.5.0 (3b259523), 0.6.0 (ddc4c1f1), 0.7.0 (65c9f46a), 0.8.0 (6c0fee53)
+ * and 0.9.0 (43a69151). Additions pass; removals and renames fail.
  */
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';

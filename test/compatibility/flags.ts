@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { parse, parseAllDocuments } from 'yaml';
 import { typesOf } from '#core/kind/types-of.ts';
 import { CLAIM, EVENT, LEASE, STATEFUL_SET } from '#core/object/resource.ts';
+import { POD } from '#kubernetes/api/resources.ts';
 import { fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import {
@@ -19,6 +20,7 @@ import {
   valueFacts,
   withServer,
 } from './interfaces.ts';
+import { FINISHED_RUN, logAt } from './logs.ts';
 
 const [etcd, restore, job] = ['etcd-defrag', 'restore', 'indexed-job'].map(released);
 const cronJob = (name: string, schedule = '0 * * * *', more = '') => `apiVersion: batch/v1
@@ -42,6 +44,7 @@ const FILES: Files = {
   'jobs.yaml': job.files['manifests/jobs.yaml'],
   'invalid.yaml': cronJob('dump', 'never'),
   'typo.yaml': cronJob('dump', '0 * * * *', 'suspended: true'),
+  'frozen.yaml': cronJob('dump').replace('labels:', 'annotations: {minutehand.dev/except: "* 3 * * *"}, $&'),
   'berlin.yaml': cronJob('dump', '30 2 * * *', 'timeZone: Europe/Berlin'),
   'deny.yaml': `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -81,6 +84,8 @@ const UNSTABLE =
 
 function printedFacts(stdout: string): string[] {
   const markup = /<(svg|html|testsuites)\b|<!--.*?-->|^::\w+|^\| *:?--/m.exec(stdout);
+  const logLines = stdout.match(/^(\[\w+\] )?\w+-line-\d$/gm);
+  if (logLines !== null) return logLines.map((line) => `prints ${line.replace(' ', '')}`);
   if (/^\{\n/.test(stdout)) return ['prints JSON', ...valueFacts(JSON.parse(stdout))];
   if (/^\{"/.test(stdout)) return ['prints JSON lines'];
   if (/^(formatVersion|apiVersion):/m.test(stdout)) return ['prints YAML', ...valueFacts(parse(stdout))];
@@ -95,14 +100,16 @@ export async function lineFacts(run: Run, line: string, describe = printedFacts)
   const objects = line.includes('--kubeconfig')
     ? Object.values(site ?? MANIFESTS).flatMap((text) => parseAllDocuments(text).map((one) => one.toJS()))
     : [];
+  const isLogs = line.startsWith('logs ');
   const api = await fakeApiServer({
     kinds: [
       ...typesOf(REGISTRY.kinds, REGISTRY.drivers),
       EVENT,
       LEASE,
       ...(site ? [CLAIM, STATEFUL_SET] : []),
+      ...(isLogs ? [POD] : []),
     ],
-    objects,
+    objects: isLogs ? FINISHED_RUN : objects,
   });
   const sent = new Set<string>();
   const front: RequestListener = (incoming, response) => {
@@ -110,6 +117,7 @@ export async function lineFacts(run: Run, line: string, describe = printedFacts)
     const [, prefix, path] = /^\/(\w+)(.*)/.exec(url) ?? [];
     sent.add(`requests /${prefix} as ${headers['impersonate-user'] ?? 'itself'}`);
     if (prefix === 'hook') return void response.end();
+    if (url.includes('/log?')) return void response.end(logAt(url));
     if (method !== 'GET') sent.add(url.includes('dryRun=All') ? 'sends a dry run' : 'sends a write');
     if (url.includes('/leases')) sent.add('requests a Lease');
     incoming.pipe(
@@ -173,10 +181,12 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
   delete: `backup/sessions-29971680 --namespace shop --source BUCKET --yes ${SITE_NOW}`,
   notify: 'test --config sinks.yaml',
   restore: `plan/orders --yes ${SITE_NOW}`,
+  logs: 'cj/dump',
 };
 const CLUSTER = '--kubeconfig kubeconfig';
 const RESTORE = 'restorejob --backup sessions-before-upgrade';
 const RESET = 'cj/dump --reset-anchor';
+const SUMMARY = 'summary --dry-run --config sinks.yaml';
 const SAVED = '-f manifests --config config.yaml';
 
 /** The fields that the commands without a fixture print. */
@@ -332,26 +342,41 @@ const USES: Readonly<Record<string, readonly [values: string, input?: string, ar
   'delete --source': ['BUCKET missing'],
   'delete --yes': ['', CLUSTER, `backup/sessions-29971680 -n shop --source BUCKET ${SITE_NOW}`],
   'restore --yes': ['', CLUSTER, `plan/orders ${SITE_NOW}`],
+  'backfill --despite-exclusion': ['', '-f frozen.yaml'],
+  'run --env': ['DAY=monday'],
+  'run --arg': ['monday'],
+  'run --container': ['a other', '-f in', 'cj/dump --env DAY=monday'],
+  'run --follow': ['', CLUSTER, 'cj/dump --wait 1s'],
+  'logs --tail': ['1', CLUSTER],
+  'logs --follow': ['', CLUSTER],
+  'logs --container': ['upload', CLUSTER],
+  'logs --namespace': ['shop other', CLUSTER],
+  'notify --dry-run': ['', '-f in', 'summary --config sinks.yaml'],
+  'notify --filename': ['in/more', '-f in', SUMMARY],
 };
 
 /** Returns a line without the flag, followed by one line for each of its values. */
 function linesFor(command: string, flag: string, help: readonly string[]): string[] {
   const listed = help.flatMap((fact) => (fact.startsWith(`${flag}=`) ? fact.slice(flag.length + 1) : []));
-  const hasInput = !/version|notify/.test(command);
+  const isOfSummary = command === 'notify' && !/^--(sink|config|output|no-color)$/.test(flag);
+  const hasInput = isOfSummary || !/version|notify/.test(command);
   const usual = /adopt|suspend|resume|import|download|delete/.test(command)
     ? CLUSTER
     : hasInput
       ? '-f in'
       : '';
-  const [values, input = usual, args = ARGUMENTS[command] ?? ''] = USES[`${command} ${flag}`] ??
+  const [values, input = usual, args = isOfSummary ? SUMMARY : (ARGUMENTS[command] ?? '')] = USES[
+    `${command} ${flag}`
+  ] ??
     USES[flag] ?? [listed.join(' ')];
   const line = (source: string, given: string): string => {
     const isLiveDiff = args === ARGUMENTS['diff'] && (source + given).includes(CLUSTER);
     const rest = `${isLiveDiff ? '-f in --base cluster' : args} ${source}`;
     const kept = given === '' ? rest : rest.replace(new RegExp(`${flag} \\S+`), '');
     const words = `${command} ${kept} ${given}`;
-    const now = help.includes('--now') && !/--(now|wait)/.test(words) ? `--now ${etcd.now}` : '';
-    return `${words} ${now} ${/ (-o|--output) /.test(words) ? '' : '-o json'}`.trim().replace(/ +/g, ' ');
+    const now = hasInput && help.includes('--now') && !/--(now|wait)/.test(words) ? `--now ${etcd.now}` : '';
+    const output = help.includes('--output') && !/ (-o|--output) /.test(words) ? '-o json' : '';
+    return `${words} ${now} ${output}`.trim().replace(/ +/g, ' ');
   };
   // A line without input would look for the user's cluster.
   return [
@@ -369,7 +394,9 @@ export async function recordFlags(run: Run, commands: Facts, earlier: Facts): Pr
       .slice(1)
       .filter((fact) => !others.includes(fact))
       .sort((a, b) => a.length - b.length);
-  for (const [command, help] of Object.entries(commands))
+  // The flags of install need Helm and a real server, so test/cluster/install/released.test.ts uses them.
+  const offline = Object.entries(commands).filter(([command]) => command !== 'install');
+  for (const [command, help] of offline)
     for (const flag of help.filter((fact) => /^--(?!help)[\w-]+$/.test(fact))) {
       const [plain = '', ...lines] = linesFor(command, flag, help);
       for (const line of lines.filter((one) => earlier[one] === undefined)) {

@@ -1,5 +1,4 @@
 /** A run history with every outcome. A release writes it, and any build can continue from its Leases. */
-import { join } from 'node:path';
 import { keyOf } from '#core/object/key.ts';
 import { every, HOUR, nativeCronJob, START, simulatedCluster } from '#test/app/history/cluster.ts';
 import { type Facts, valueFacts } from './interfaces.ts';
@@ -34,9 +33,7 @@ function failedPod(schedule: string, slot: number) {
   };
 }
 
-export async function recordHistory(root: string) {
-  const simulate: typeof simulatedCluster = (await import(join(root, 'test/app/history/cluster.ts')))
-    .simulatedCluster;
+export async function recordHistory(simulate: typeof simulatedCluster) {
   const report = nativeCronJob('report', '0 * * * *');
   const cluster = simulate([report, nativeCronJob('export', '0 0 * * *')], {
     ttl: 600,

@@ -33,8 +33,8 @@ export const FIXTURES: Readonly<Record<string, readonly string[]>> = {
     'run cj/pg-backup --despite-running --state state',
   ],
   'snapshot-nightly': [],
-  'backup-plan': ['explain backupjob/sessions-before-upgrade'],
-  restore: ['get backups'],
+  'backup-plan': ['explain backupjob/sessions-before-upgrade', 'notify summary --dry-run'],
+  restore: ['get backups', 'notify summary --dry-run'],
   'indexed-job': ['explain job/shards', 'simulate job/shards --for 10m'],
 };
 
@@ -49,6 +49,7 @@ export const RELEASES = [
   '0.6.0',
   '0.7.0',
   '0.8.0',
+  '0.9.0',
 ];
 export const RELEASED = join(import.meta.dirname, 'released');
 
@@ -133,9 +134,8 @@ async function outputFacts(run: Run, line: string, files: Files): Promise<string
 /** Commands, flags, flag values and documented exit codes. */
 export async function helpFacts(run: Run, root: string): Promise<Facts> {
   const commands = `reconcile plan diff validate next timeline simulate explain get run backfill suspend
-    resume adopt capture completion version status coverage verify import notify restore download delete`.split(
-    /\s+/,
-  );
+    resume adopt capture completion version status coverage verify import notify restore download delete
+    logs install`.split(/\s+/);
   const facts: Facts = { 'version -o json': await outputFacts(run, 'version', {}) };
   for (const command of commands) {
     const { stdout } = await run(`${command} --help`, root);
@@ -158,6 +158,9 @@ export function readAll(root: string, pattern: string): string {
     .join('\n');
 }
 
+/** Only `install` sets these values under `program`, and they are no stable interface. */
+const INSTALLER_VALUES = ['sha256', 'parts', 'version'];
+
 /** Names in published files. No file lists all codes and annotations, so the source text is searched for them. */
 export function nameFacts(root: string): Facts {
   const source = readAll(root, 'src/**/*.ts');
@@ -177,14 +180,20 @@ export function nameFacts(root: string): Facts {
   const { bin, exports } = JSON.parse(readAll(root, 'package.json'));
   // An image is identified by its name and tag, so its digest can change.
   const values = readAll(root, 'charts/minutehand/values.yaml').replace(/@sha256:\w{64}/g, '');
+  const chartSchema = JSON.parse(readAll(root, 'charts/minutehand/values.schema.json'));
+  const defaults = parse(values);
+  for (const key of INSTALLER_VALUES) {
+    delete defaults.program?.[key];
+    delete chartSchema.properties.program?.properties[key];
+  }
   return {
     ...Object.fromEntries(schemas),
     package: valueFacts({ bin, exports }),
     'action inputs': valueFacts(inputs).filter((fact) => !fact.includes('.description = ')),
     'action inputs in use': matches(readAll(root, 'action.yml'), /\binputs\.([\w-]+)/g),
     'action outputs': Object.keys(outputs),
-    'chart defaults': valueFacts(parse(values)),
-    'chart schema': unique(schemaFacts(JSON.parse(readAll(root, 'charts/minutehand/values.schema.json')))),
+    'chart defaults': valueFacts(defaults),
+    'chart schema': unique(schemaFacts(chartSchema)),
     codes: matches(source, /'([A-Z][A-Za-z]+)'/g),
     annotations: matches(source, /'(minutehand\.dev\/[a-z-]+)'/g),
     'known keys': matches(readAll(root, 'src/**/known-keys.ts'), /'([a-z-]+)'/g),

@@ -1,4 +1,4 @@
-/** Lets a release leave a `next-slot` record, a busy group and an unfinished backfill, and then continue from each. */
+/** Lets a release leave a `next-slot` record, a busy group, an unfinished backfill and held followers, and then continue from each. */
 import assert from 'node:assert/strict';
 import { type MemberSketch, memberObjects } from '#test/support/group-members.ts';
 import type { Run } from './interfaces.ts';
@@ -26,6 +26,17 @@ function withCalendar(annotations: Record<string, string>): MemberSketch[] {
 
 const ROLLUP: MemberSketch = { name: 'rollup', cron: '0 * * * *', group: '', last: '12:00' };
 const BACKFILL = 'backfill cronjob/rollup -n shop --from 2027-03-02T01:00:00Z --to 2027-03-02T04:00:00Z';
+
+function withFollower(first: Partial<MemberSketch>): MemberSketch[] {
+  const after = first.plan ? 'plan/orders' : 'orders';
+  return [
+    { name: 'orders', cron: '0 3 * * *', group: '', ...first },
+    { name: 'cleanup', cron: '10 3 * * *', group: '', annotations: { after } },
+  ];
+}
+
+const RUN_FIRST = 'run cronjob/orders -n shop -o json';
+const EXPLAIN_FOLLOWER = 'explain cronjob/cleanup -n shop -o json';
 
 const SITUATIONS: Readonly<Record<string, Situation>> = {
   'a slot that an edit moves into the past': {
@@ -84,6 +95,62 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
     schedules: [ROLLUP],
     before: [`02 12:30 ${BACKFILL} --max-creates 1 --wait 1m`],
     after: ['02 12:31 CONTINUE -o json'],
+  },
+  'a follower whose Plan is still running': {
+    schedules: withFollower({ plan: true }),
+    before: [`02 03:00 ${TICK}`, `02 03:10 ${TICK}`],
+    after: [
+      `02 03:20 ${TICK}`,
+      '02 03:20 status -o json',
+      `02 03:20 ${EXPLAIN_FOLLOWER}`,
+      '02 03:20 simulate --for 1d -o json',
+      '02 03:25 finish',
+      `02 03:26 ${EXPLAIN_FOLLOWER}`,
+      `02 03:30 ${TICK}`,
+      `02 03:31 ${TICK}`,
+    ],
+  },
+  'a follower whose first has failed, and has then succeeded with another variable': {
+    schedules: withFollower({}),
+    before: [
+      `02 03:00 ${TICK}`,
+      '02 03:05 fail',
+      `02 03:10 ${TICK}`,
+      `02 03:20 ${RUN_FIRST} --env DAY=monday`,
+      '02 03:25 finish',
+    ],
+    after: [
+      `02 03:30 ${TICK}`,
+      '02 03:30 status -o json',
+      `02 03:30 ${EXPLAIN_FOLLOWER}`,
+      `02 03:40 ${RUN_FIRST}`,
+      '02 03:45 finish',
+      `02 03:50 ${TICK}`,
+    ],
+  },
+  'a follower that has run after its first': {
+    schedules: withFollower({}),
+    before: [`02 03:00 ${TICK}`, '02 03:05 finish', `02 03:10 ${TICK}`, '02 03:15 finish'],
+    after: [
+      `02 03:20 ${TICK}`,
+      `03 03:00 ${TICK}`,
+      `03 03:10 ${TICK}`,
+      '03 03:15 finish',
+      `03 03:20 ${TICK}`,
+    ],
+  },
+  'a business day that a holiday has moved': {
+    schedules: withCalendar({ cron: '0 15 B#3 * *', except: '2027-03-03' }),
+    before: [`03 15:00 ${TICK}`],
+    after: [`03 15:01 ${TICK}`, '03 15:01 explain cronjob/report -n shop -o json', `04 15:00 ${TICK}`],
+  },
+  'a frozen and an ended schedule': {
+    schedules: [
+      { name: 'frozen', cron: '0 15 * * *', group: '', annotations: { except: '2027-03-03..2027-03-09' } },
+      { name: 'ended', cron: '0 15 * * *', group: '', annotations: { except: '2027-03-03..' } },
+    ],
+    before: [`02 15:00 ${TICK}`, '02 15:10 finish', `03 15:00 ${TICK}`],
+    after: [`04 15:00 ${TICK}`, '04 15:00 status -o json'],
   },
 };
 

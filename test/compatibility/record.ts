@@ -1,6 +1,7 @@
 /**
  * Records the last release in RELEASES: `node test/compatibility/record.ts BUILT_CHECKOUT`. The checkout also needs
- * `npm run build:types`. Write values.yaml yourself, and changes.yaml if `diff` has new fields or guards.
+ * `npm run build:types`. Write values.yaml yourself, and changes.yaml if `diff` has new fields or guards. Put the result of
+ * `helm package` into test/fixtures/released-charts.
  * Never record to make the test pass.
  */
 
@@ -14,6 +15,7 @@ import { PATH } from '#test/cluster/backups/services.ts';
 import { recordBackEnds } from './back-ends.ts';
 import { recordCalendars } from './calendars.ts';
 import { chartFacts } from './chart.ts';
+import { recordChatAlerts } from './chat-alerts.ts';
 import { diffFacts } from './diffs.ts';
 import { manifestsIn, recordExamples } from './examples.ts';
 import { commandFacts, recordFlags } from './flags.ts';
@@ -36,12 +38,15 @@ import {
   storedFacts,
 } from './interfaces.ts';
 import { recordNotifications } from './notifications.ts';
+import { recordProgram } from './program.ts';
 import { recordBackups } from './record-backups.ts';
 import { recordContents } from './record-contents.ts';
+import { recordIdentities } from './record-identities.ts';
 import { recordMongodb } from './record-mongodb.ts';
 import { recordMysql } from './record-mysql.ts';
 import { recordRestores } from './record-restores.ts';
 import { recordScheduling } from './record-scheduling.ts';
+import { recordSummary } from './summary.ts';
 import { exportedShapes } from './types.ts';
 
 const CONFIG = 'cronJob: manage\nsnapshotPolicy: {retention: manage}\n';
@@ -114,10 +119,15 @@ await packOnce('contents', () => recordContents(root));
 await packOnce('back-ends', () => recordBackEnds(root));
 await packOnce('restores', () => recordRestores(root));
 await packOnce('mongodb', () => recordMongodb(root));
+await packOnce('identities', () => recordIdentities(root));
+pack('program', recordProgram(root));
 pack('types', await exportedShapes(join(root, 'dist/types/index.d.ts')));
 pack('strategies', manifestsIn(join(root, 'examples/strategies')));
 pack('examples', await recordExamples(run, root));
-save('history', await recordHistory(root));
+const { simulatedCluster } = await import(join(root, 'test/app/history/cluster.ts'));
+save('history', await recordHistory(simulatedCluster));
+pack('chat-alerts', await recordChatAlerts(simulatedCluster));
+pack('summary', await recordSummary(simulatedCluster));
 save('calendars', await recordCalendars(run));
 pack('scheduling', await recordScheduling(run));
 

@@ -9,7 +9,7 @@ import { type Facts, inDirectory, jsonFacts, type Run, valueFacts } from './inte
 
 type Server = Awaited<ReturnType<typeof fakeApiServer>>;
 
-/** A time in March 2027 as `DD HH:MM`, and then a command, or `finish` to let the runs succeed. */
+/** A time in March 2027 as `DD HH:MM`, and then a command, `finish` to let the open runs succeed, or `fail`. */
 export type Step = string;
 
 export interface SchedulingRecording {
@@ -21,15 +21,24 @@ export interface SchedulingRecording {
   readonly facts: Facts;
 }
 
-const EXACT_VALUES = /\.(slot|next|local|health|nextFrom|nextTo|succeeded\[\]|concurrencyGroup\..*) = /;
+const EXACT_VALUES =
+  /\.(slot|next|local|health|nextFrom|nextTo|succeeded\[\]|concurrencyGroup\..*|after\..*|frozenUntil|hasEnded) = /;
 
 const runsIn = (server: Server): KubeObject[] =>
   server.objects().filter(({ kind }) => /^(Backup)?Job$/.test(kind));
 
-function finishRuns(server: Server): void {
-  for (const run of runsIn(server)) {
-    const status =
-      run.kind === 'Job' ? { conditions: [{ type: 'Complete', status: 'True' }] } : { phase: 'Succeeded' };
+/** The condition of a Job and the phase of a BackupJob, by the step that ends them. */
+const ENDS = {
+  finish: { type: 'Complete', phase: 'Succeeded' },
+  fail: { type: 'Failed', phase: 'Failed' },
+};
+
+function endRuns(server: Server, { type, phase } = ENDS.finish): void {
+  const open = runsIn(server).filter(
+    ({ status = {} }) => !/"(Complete|Succeeded|Failed)"/.test(JSON.stringify(status)),
+  );
+  for (const run of open) {
+    const status = run.kind === 'Job' ? { conditions: [{ type, status: 'True' }] } : { phase };
     server.edit(keyOf(run), (stored) => ({ ...stored, status }));
   }
 }
@@ -49,7 +58,7 @@ async function playStep(run: Run, server: Server, step: Step) {
   const now = `2027-03-${day}T${clock}:00Z`;
   server.configure({ now: instant(Date.parse(now) / 1000) });
   const earlier = new Set(runsIn(server).map(({ metadata }) => metadata.name));
-  const controller = words.includes('--wait') ? setInterval(finishRuns, 200, server) : undefined;
+  const controller = words.includes('--wait') ? setInterval(endRuns, 200, server) : undefined;
   const { code, stdout } = await inDirectory({ kubeconfig: plainKubeconfig(server.url) }, (cwd) =>
     run(`${words.join(' ')} --kubeconfig kubeconfig --now ${now}`, cwd),
   ).finally(() => clearInterval(controller));
@@ -72,8 +81,9 @@ export async function play(run: Run, objects: readonly KubeObject[], steps: read
   let output = '';
   try {
     for (const step of steps) {
-      if (step.endsWith(' finish')) {
-        finishRuns(server);
+      const end = ENDS[step.split(' ')[2]];
+      if (end !== undefined) {
+        endRuns(server, end);
         continue;
       }
       const played = await playStep(run, server, step);

@@ -29,6 +29,7 @@ const deployAll =
   };
 
 const STARTS: readonly Start[] = [
+  { name: 'the first revision of 0.9.0', prepare: deployAll('0.9.0', FIRST) },
   { name: 'the first revision of 0.8.0', prepare: deployAll('0.8.0', FIRST) },
   { name: 'the first revision of 0.7.0', prepare: deployAll('0.7.0', FIRST) },
   { name: 'the first revision of 0.6.0', prepare: deployAll('0.6.0', FIRST) },

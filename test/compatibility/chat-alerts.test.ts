@@ -1,0 +1,31 @@
+import { describe, expect, test } from 'vitest';
+import type { KubeObject } from '#core/object/object.ts';
+import { JOBS, mentionsAfterUpgrade } from './chat-alerts.ts';
+import { releasesSince, unpacked } from './interfaces.ts';
+
+/** The hourly jobs whose last run before the upgrade has failed. */
+const FAILED = ['failed-once', 'failed-thrice', 'failed-again'];
+
+describe.each(releasesSince('0.9.0'))("a chat's open alerts of %s", (release) => {
+  const objects: KubeObject[] = unpacked(`${release}/chat-alerts`);
+
+  test.each([
+    ['succeed', [], '2026-06-09T02:00:00Z'],
+    ['fail once more', FAILED, '2026-06-09T03:00:00Z'],
+  ])(
+    'are not sent again if the next runs %s, and each gets one recovery',
+    async (_, failing, firstSuccess) => {
+      const mentions = await mentionsAfterUpgrade(objects, failing);
+      const byJob = mentions.toSorted((a, b) => a.job.localeCompare(b.job));
+      expect(byJob).toMatchObject(JOBS.map((job) => ({ job, isRecovery: true })));
+      const early = mentions.filter(({ job, at }) => FAILED.includes(job) && at < firstSuccess);
+      expect(early).toEqual([]);
+    },
+  );
+
+  test('are sent again without the notification Lease', async () => {
+    const rest = objects.filter(({ metadata }) => metadata.name !== 'minutehand-notifications');
+    const mentions = await mentionsAfterUpgrade(rest, FAILED);
+    expect(mentions.filter(({ job }) => job === 'failed-once')).toHaveLength(2);
+  });
+});

@@ -1,0 +1,23 @@
+CronJob minutehand/minutehand-summary:
+  - .kind = CronJob
+  - .spec.schedule = 0 8 * * 1
+  - .spec.jobTemplate.spec.activeDeadlineSeconds = 3600
+  - .spec.jobTemplate.spec.template.metadata.annotations.team = given-annotation
+  - .spec.jobTemplate.spec.template.metadata.labels.team = given-label
+  - .spec.jobTemplate.spec.template.spec.activeDeadlineSeconds = 600
+  - .spec.jobTemplate.spec.template.spec.affinity.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[].topologyKey = given-zone
+  - .spec.jobTemplate.spec.template.spec.containers[].env[].name = MINUTEHAND_PING_URL
+  - .spec.jobTemplate.spec.template.spec.containers[].env[].value = given-env
+  - .spec.jobTemplate.spec.template.spec.containers[].env[].valueFrom.secretKeyRef.name = minutehand-heartbeat
+  - .spec.jobTemplate.spec.template.spec.containers[].image = given-mirror.example/hub/given:given-tag
+  - .spec.jobTemplate.spec.template.spec.containers[].imagePullPolicy = Always
+  - .spec.jobTemplate.spec.template.spec.containers[].resources.limits.memory = 1Gi
+  - .spec.jobTemplate.spec.template.spec.containers[].resources.requests.cpu = 70m
+  - .spec.jobTemplate.spec.template.spec.containers[].resources.requests.memory = 100Mi
+  - .spec.jobTemplate.spec.template.spec.imagePullSecrets[].name = given-secret
+  - .spec.jobTemplate.spec.template.spec.nodeSelector.pool = given-pool
+  - .spec.jobTemplate.spec.template.spec.priorityClassName = given-priority
+  - .spec.jobTemplate.spec.template.spec.serviceAccountName = given-account
+  - .spec.jobTemplate.spec.template.spec.tolerations[].key = given-taint
+  - .spec.jobTemplate.spec.template.spec.volumes[].configMap.items[].key = given-ca.crt
+  - .spec.jobTemplate.spec.template.spec.volumes[].configMap.name = given-ca

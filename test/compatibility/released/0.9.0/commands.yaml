@@ -1,0 +1,75 @@
+run:
+  - --arg
+  - --container
+  - --env
+  - --follow
+  - -c, --container
+backfill:
+  - --despite-exclusion
+notify:
+  - --as
+  - --cluster
+  - --context
+  - --dry-run
+  - --filename
+  - --kubeconfig
+  - --now
+  - --state
+  - --user
+  - -f, --filename
+logs:
+  - --all-namespaces
+  - --as
+  - --cluster
+  - --config
+  - --container
+  - --context
+  - --exclude
+  - --filename
+  - --follow
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --namespace
+  - --no-color
+  - --now
+  - --recursive
+  - --state
+  - --tail
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -c, --container
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -n, --namespace
+  - exit 0
+  - exit 1
+  - exit 64
+install:
+  - --bucket
+  - --context
+  - --dry-run
+  - --force-conflicts
+  - --help
+  - --jobs-in
+  - --kubeconfig
+  - --no-color
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - --set
+  - --slack
+  - --values
+  - --wait
+  - --yes
+  - -h, --help
+  - -o, --output
+  - -y, --yes
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64

@@ -1,0 +1,237 @@
+another first:
+  - exit 0
+  - .base string
+  - .basis string
+  - .broken[]
+  - .days[]
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after.at string
+  - .peaks[].after.starts number
+  - .peaks[].before.at string
+  - .peaks[].before.starts number
+  - .referents[]
+  - .relevant boolean
+  - .schedules[]
+  - .schedules[].acknowledged[]
+  - .schedules[].after.code = waiting
+  - .schedules[].after.next string
+  - .schedules[].apiVersion string
+  - .schedules[].before.code = waiting
+  - .schedules[].before.next string
+  - .schedules[].broken[]
+  - .schedules[].change string
+  - .schedules[].clockChanges[]
+  - .schedules[].fields[]
+  - .schedules[].fields[].after string
+  - .schedules[].fields[].before string
+  - .schedules[].fields[].path string
+  - .schedules[].firings.added[]
+  - .schedules[].firings.after number
+  - .schedules[].firings.before number
+  - .schedules[].firings.days[]
+  - .schedules[].firings.moved[]
+  - .schedules[].firings.removed[]
+  - .schedules[].first.after.kind string
+  - .schedules[].first.after.name string
+  - .schedules[].first.before.kind string
+  - .schedules[].first.before.name string
+  - .schedules[].kind string
+  - .schedules[].mended[]
+  - .schedules[].merge.cancels[]
+  - .schedules[].merge.prunes[]
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].neverFires boolean
+  - .schedules[].place.column number
+  - .schedules[].place.document number
+  - .schedules[].place.file string
+  - .schedules[].place.line number
+  - .schedules[].runsAfter number
+  - .schedules[].runsBefore number
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .unresolved[]
+  - .until string
+  - .schedules[].change = changed
+a handover:
+  - exit 0
+  - .base string
+  - .basis string
+  - .broken[]
+  - .days[]
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after.at string
+  - .peaks[].after.starts number
+  - .peaks[].before.at string
+  - .peaks[].before.starts number
+  - .referents[]
+  - .relevant boolean
+  - .schedules[]
+  - .schedules[].acknowledged[]
+  - .schedules[].after.code = waiting
+  - .schedules[].after.next string
+  - .schedules[].apiVersion string
+  - .schedules[].before.actor string
+  - .schedules[].before.code = observed
+  - .schedules[].before.foreseen.code = waiting
+  - .schedules[].before.foreseen.next string
+  - .schedules[].before.next null
+  - .schedules[].broken[]
+  - .schedules[].change string
+  - .schedules[].clockChanges[]
+  - .schedules[].fields[]
+  - .schedules[].fields[].after boolean
+  - .schedules[].fields[].after.minutehand.dev/scheduler string
+  - .schedules[].fields[].before boolean
+  - .schedules[].fields[].path string
+  - .schedules[].firings.added[]
+  - .schedules[].firings.after number
+  - .schedules[].firings.before number
+  - .schedules[].firings.days[]
+  - .schedules[].firings.moved[]
+  - .schedules[].firings.removed[]
+  - .schedules[].handover.direction string
+  - .schedules[].kind string
+  - .schedules[].mended[]
+  - .schedules[].merge.cancels[]
+  - .schedules[].merge.prunes[]
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].neverFires boolean
+  - .schedules[].place.column number
+  - .schedules[].place.document number
+  - .schedules[].place.file string
+  - .schedules[].place.line number
+  - .schedules[].runsAfter number
+  - .schedules[].runsBefore number
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .unresolved[]
+  - .until string
+  - .schedules[].change = changed
+a holiday that moves a business day into the past:
+  - exit 0
+  - .base string
+  - .basis string
+  - .broken[]
+  - .days[]
+  - .days[].after number
+  - .days[].before number
+  - .days[].day string
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after null
+  - .peaks[].before.at string
+  - .peaks[].before.starts number
+  - .peaks[].lane.group string
+  - .peaks[].lane.kind string
+  - .peaks[].lane.name string
+  - .referents[]
+  - .relevant boolean
+  - .schedules[]
+  - .schedules[].acknowledged[]
+  - .schedules[].after.code = waiting
+  - .schedules[].after.next string
+  - .schedules[].apiVersion string
+  - .schedules[].before.code = waiting
+  - .schedules[].before.next string
+  - .schedules[].broken[]
+  - .schedules[].broken[].code = RunMovedAcrossNow
+  - .schedules[].broken[].fix string
+  - .schedules[].broken[].object.group string
+  - .schedules[].broken[].object.kind string
+  - .schedules[].broken[].object.name string
+  - .schedules[].broken[].object.namespace string
+  - .schedules[].broken[].path[]
+  - .schedules[].broken[].path[] string
+  - .schedules[].broken[].place.column number
+  - .schedules[].broken[].place.document number
+  - .schedules[].broken[].place.file string
+  - .schedules[].broken[].place.line number
+  - .schedules[].broken[].severity string
+  - .schedules[].broken[].what string
+  - .schedules[].broken[].why string
+  - .schedules[].change string
+  - .schedules[].clockChanges[]
+  - .schedules[].fields[]
+  - .schedules[].fields[].after string
+  - .schedules[].fields[].before string
+  - .schedules[].fields[].path string
+  - .schedules[].firings.added[]
+  - .schedules[].firings.after number
+  - .schedules[].firings.before number
+  - .schedules[].firings.days[]
+  - .schedules[].firings.days[].after number
+  - .schedules[].firings.days[].before number
+  - .schedules[].firings.days[].day string
+  - .schedules[].firings.moved[]
+  - .schedules[].firings.removed[]
+  - .schedules[].firings.removed[].slot string
+  - .schedules[].kind string
+  - .schedules[].mended[]
+  - .schedules[].merge.cancels[]
+  - .schedules[].merge.prunes[]
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].neverFires boolean
+  - .schedules[].place.column number
+  - .schedules[].place.document number
+  - .schedules[].place.file string
+  - .schedules[].place.line number
+  - .schedules[].runsAfter number
+  - .schedules[].runsBefore number
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .unresolved[]
+  - .until string
+  - .schedules[].change = changed

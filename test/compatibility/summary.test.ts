@@ -1,0 +1,16 @@
+import { describe, expect, test } from 'vitest';
+import { missingFacts, releasesSince, unpacked } from './interfaces.ts';
+import { type SummaryRecording, summaryFacts } from './summary.ts';
+
+describe.each(releasesSince('0.9.0'))('the summary of a week that %s has recorded', (release) => {
+  const { objects, facts }: SummaryRecording = unpacked(`${release}/summary`);
+
+  test('keeps its JSON fields, verdicts and counts of runs', async () => {
+    expect(missingFacts(facts, await summaryFacts(objects))).toEqual([]);
+  });
+
+  test('loses its counts without the run history', async () => {
+    const rest = objects.filter(({ metadata }) => !metadata.name.includes('-history-'));
+    expect(missingFacts(facts, await summaryFacts(rest))).toContain('schedule healed: .counts.failed = 1');
+  });
+});
