@@ -193,6 +193,8 @@ export interface Store {
     precondition: Precondition,
     propagation?: 'Foreground',
   ): Promise<WriteResult>;
+  /** Deletes an object and its dependents, whatever the resourceVersion. Only the cluster store implements it. */
+  deleteByUid?(type: ResourceType, key: ObjectKey, uid: string): Promise<WriteResult>;
   /** Releases the store's lock and connections. */
   close(): Promise<void>;
 }

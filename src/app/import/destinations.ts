@@ -10,8 +10,8 @@ import type { Referents } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyIn } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
-import { resourceType } from '#core/object/resource.ts';
 import { textMember, textMembers, valueAt } from '#core/object/value-at.ts';
+import { SECRET } from '#kubernetes/api/resources.ts';
 import type { StoredFiles } from '#source/backup-storage.ts';
 import type { StorageAccess } from '#source/rclone-settings.ts';
 
@@ -144,8 +144,7 @@ export async function readSecret(
   namespace: string,
   name: string,
 ): Promise<Record<string, string>> {
-  const type = resourceType('', 'v1', 'Secret', 'secrets');
-  const read = await store.get(type, keyIn(type, namespace, name));
+  const read = await store.get(SECRET, keyIn(SECRET, namespace, name));
   if (read.state === 'missing')
     throw new Error(`Secret ${namespace}/${name} does not exist; create it first`);
   if (read.state === 'failed') throw new Error(read.message);

@@ -11,6 +11,7 @@ import { compileTiming } from '#core/slot/timing.ts';
 import { issueFinding } from '#kubernetes/api/issue.ts';
 import { checkJobTemplate } from '#kubernetes/api/job-template.ts';
 import { BUILT_CHART, type ProgramArchive, packProgram } from '#source/program-archive.ts';
+import { type ChatChanges, compareChats } from './chats.ts';
 import { assertNamespacesExist, hasForeignBackupApi } from './cluster.ts';
 import { type Helm, helmError, RELEASE } from './helm.ts';
 import { type Manifest, namespacesOf, readManifest } from './manifest.ts';
@@ -34,6 +35,7 @@ export interface NextRevision {
   readonly program: ProgramArchive | undefined;
   readonly before: ReleaseSummary | undefined;
   readonly after: ReleaseSummary;
+  readonly chats: ChatChanges;
 }
 
 /** These outrank the program in a file that `helm get values` has written. */
@@ -94,7 +96,10 @@ export async function prepareRevision(
 
   const manifest = await readManifest(ports, rendering.output);
   const after = checkedSummary(ports, manifest);
-  const before = earlier && summarize(ports, await readManifest(ports, earlier.manifest));
+  const earlierManifest = earlier && (await readManifest(ports, earlier.manifest));
+  const before = earlierManifest && summarize(ports, earlierManifest);
+  // A failed first installation has tested no chat.
+  const chats = compareChats(earlier?.status === 'failed' ? undefined : earlierManifest, manifest);
   const program = after.storedProgram ? packed : undefined;
   const next = {
     values,
@@ -102,6 +107,7 @@ export async function prepareRevision(
     program,
     before,
     after,
+    chats,
   };
   assertSummaryScheduleIsValid(after);
   assertFlagsApply(flags, next);

@@ -1,5 +1,6 @@
+import type { Config, SinkSettings } from '#app/config/config.ts';
 import type { FoundInstallation } from '#app/load/installation.ts';
-import { alertAfterOf } from '#app/notify/sink-policy.ts';
+import { alertAfterOf, isChatSink } from '#app/notify/sink-policy.ts';
 import type { Registry } from '#app/ports.ts';
 import { itemsAt, textAt } from '#core/object/value-at.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
@@ -12,6 +13,13 @@ import {
   namespacesGranting,
   summaryScheduleOf,
 } from './manifest.ts';
+
+export interface AlertSummary {
+  readonly type: string;
+  readonly alertAfterSeconds: number;
+  /** A chat without `alertAfter`, whose wait also depends on the job's runs. */
+  readonly defaultWait: boolean;
+}
 
 /** What a release does, and what its account may do. It has no URL. */
 export interface ReleaseSummary {
@@ -29,10 +37,19 @@ export interface ReleaseSummary {
   readonly readsLogsIn: Namespaces | null;
   /** Buckets and claims. */
   readonly backups: readonly string[];
-  readonly alerts: readonly { readonly type: string; readonly alertAfterSeconds: number }[];
+  readonly alerts: readonly AlertSummary[];
   /** Its cron expression. */
   readonly weeklySummary: string | null;
   readonly heartbeat: boolean;
+}
+
+function summarizeSink(sink: SinkSettings, config: Config): AlertSummary {
+  const alertAfter = sink.alertAfter ?? config.notifications?.alertAfter;
+  return {
+    type: sink.type,
+    alertAfterSeconds: alertAfterOf(sink, config),
+    defaultWait: isChatSink(sink) && alertAfter === undefined,
+  };
 }
 
 function hasHeartbeat({ cronJob, config }: FoundInstallation): boolean {
@@ -61,7 +78,7 @@ export function summarize({ kinds }: Registry, manifest: Manifest): ReleaseSumma
     runsPodsIn: hasRoles ? namespacesGranting(manifest, 'create', ['jobs', 'pods']) : null,
     readsLogsIn: hasRoles ? namespacesGranting(manifest, 'get', ['pods/log']) : null,
     backups: destinationsOf(manifest),
-    alerts: sinks.map((sink) => ({ type: sink.type, alertAfterSeconds: alertAfterOf(sink, config) })),
+    alerts: sinks.map((sink) => summarizeSink(sink, config)),
     weeklySummary: summaryScheduleOf(manifest) ?? null,
     heartbeat: hasHeartbeat(installation),
   };

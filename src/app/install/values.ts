@@ -4,7 +4,7 @@ import { invalidOptions, rejected } from '#app/result.ts';
 import { VERSION } from '#app/version.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { memberAt, objectAt, scalarTextsAt, textAt } from '#core/object/value-at.ts';
+import { fieldAt, memberAt, objectAt, scalarTextsAt, textAt } from '#core/object/value-at.ts';
 import type { GivenValues } from './given-values.ts';
 
 export interface ValueFlags {
@@ -12,6 +12,8 @@ export interface ValueFlags {
   readonly bucket: string | undefined;
   readonly jobsIn: readonly string[];
   readonly given: GivenValues;
+  /** The answer to the question about `health.podLogs`, if it was asked. */
+  readonly podLogs?: boolean;
 }
 
 export function isTrial(values: JsonObject): boolean {
@@ -78,12 +80,18 @@ function withoutValue(values: JsonObject, [key = '', ...rest]: readonly string[]
   return isObject(member) ? { ...others, [key]: withoutValue(member, rest) } : values;
 }
 
+/** Whether the call or the release sets `health.podLogs`, also to false. */
+export function setsPodLogs(earlier: JsonObject | undefined, given: GivenValues): boolean {
+  return given.names('health.podLogs') || typeof fieldAt(earlier, 'health', 'podLogs') === 'boolean';
+}
+
 export function nextValues(earlier: JsonObject, flags: ValueFlags): JsonObject {
-  const { bucket, jobsIn, given } = flags;
+  const { bucket, jobsIn, given, podLogs } = flags;
   let values = withoutTrial(earlier);
   values = withJobsIn(values, jobsIn);
   values = given.removals.reduce(withoutValue, values);
   values = withSlack(values, flags);
+  if (podLogs !== undefined) values = withMembers(values, 'health', { podLogs });
   return bucket === undefined ? values : withMembers(values, 'backups', { bucket });
 }
 

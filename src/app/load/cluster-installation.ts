@@ -113,6 +113,25 @@ async function findTenantInstallation(
   };
 }
 
+/** Finds the installation whose CronJob is in this namespace. It needs no cluster-wide permissions. */
+export async function findInstallationIn(
+  registry: Registry & TickParser,
+  store: OpenedStore,
+  namespace: string,
+): Promise<Installation> {
+  const listing = await store.listLabelled({ type: CRON_JOB, namespace, labels: TICK_LABELS });
+  if (listing.state !== 'read' || listing.incomplete?.size)
+    return { state: 'unknown', problem: `the CronJobs in the namespace ${namespace} cannot be listed` };
+  const mounted = new Set(listing.objects.flatMap(({ object }) => mountedConfigMaps(object)));
+  const reads = await Promise.all([...mounted].map((id) => getConfigMap(store, id)));
+  const configMaps = reads.filter((read) => read.state === 'found');
+  const all = await candidatesAmong(registry, [...listing.objects, ...configMaps]);
+  if (all.length > 0) return chooseInstallation(all, undefined);
+  const failure = reads.find((read) => read.state === 'failed');
+  if (failure) return { state: 'unknown', problem: failure.message };
+  return { state: 'none', problem: `the namespace ${namespace} has no installation` };
+}
+
 /** @param namespace chooses among several installations */
 export async function findInstallation(
   registry: Registry & TickParser,

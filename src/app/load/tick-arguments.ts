@@ -30,7 +30,7 @@ function maskSubstitutions(word: string): string {
 }
 
 /** Whether the arguments go to this program, and not to a shell or another wrapper. */
-function runsMinutehand(container: Json | undefined): boolean {
+export function takesArguments(container: Json | undefined): boolean {
   const program = itemsAt(container, 'command').at(-1);
   return program === undefined || /(^|\/)minutehand(\.mjs)?$/.test(String(program));
 }
@@ -49,7 +49,7 @@ export async function readCommandLine(
   const expanded = itemsAt(container, 'args').map((word) => expandVariables(String(word), container));
   const args = isApplied ? expanded : expanded.map(maskSubstitutions);
   const flags = parseSettingFlags(args);
-  if (isStandard(args) || !runsMinutehand(container)) return { state: 'valid', flags };
+  if (isStandard(args) || !takesArguments(container)) return { state: 'valid', flags };
   if (parseTickArguments === undefined) return { state: 'unchecked', flags };
   return { flags, ...(await parseTickArguments(args)) };
 }

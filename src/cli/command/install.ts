@@ -1,5 +1,6 @@
 import { readDuration, readNamespace, readText, urlProblem } from '#app/config/parsers.ts';
 import { type InstallDialog, type InstallDocument, install } from '#app/install/install.ts';
+import { sinkNames } from '#app/notify/delivery-text.ts';
 import { invalidOptions } from '#app/result.ts';
 import {
   clusterFlags,
@@ -17,8 +18,8 @@ import { presentResult, printPreview } from '#cli/output/present.ts';
 const FLAGS = {
   slack: optionalFlag(
     readText,
-    'URL',
-    'Send alerts to this Slack webhook; - asks for it, or reads standard input',
+    '-',
+    "Send alerts to Slack; asks for the webhook's URL, or reads standard input",
   ),
   'jobs-in': {
     ...optionalFlag(
@@ -34,7 +35,12 @@ const FLAGS = {
   'force-conflicts': switchFlag('Let Helm 4 overwrite fields that kubectl has changed'),
   yes: switchFlag('Do not ask; required without a terminal'),
   'dry-run': switchFlag('Only check the values and show the summary'),
-  wait: defaultFlag(readDuration, 'DURATION', '5m', 'Wait this long for a successful tick; 0s does not wait'),
+  wait: defaultFlag(
+    readDuration,
+    'DURATION',
+    '5m',
+    'Wait this long for a tick and the test message; 0s skips both',
+  ),
   kubeconfig: clusterFlags.kubeconfig,
   context: clusterFlags.context,
   ...outputFlags,
@@ -45,6 +51,7 @@ export const command = defineCommand({
   brief: 'Install or upgrade Minutehand in the cluster',
   description: `Installs the Helm release minutehand in the namespace minutehand. It needs Helm, and no image of
 your own. The command shows what the release may do, asks, and waits for a successful tick.
+Each added or changed chat gets a test message from the cluster.
 
 A first installation takes over no CronJob. A later call keeps all earlier values.`,
   examples: {
@@ -53,7 +60,7 @@ A first installation takes over no CronJob. A later call keeps all earlier value
   },
   exitCodes: {
     1: 'the change was rejected or not confirmed, or Helm failed',
-    3: 'the release is installed, but no tick has succeeded',
+    3: 'the release is installed, but no tick has succeeded or a test message has failed',
   },
   flags: FLAGS,
   run(flags, io) {
@@ -76,9 +83,25 @@ A first installation takes over no CronJob. A later call keeps all earlier value
   },
 });
 
-function resultText({ dryRun, tick }: InstallDocument): string {
+function resultText({ dryRun, tick, testMessage }: InstallDocument): string {
   if (dryRun) return 'Dry run: nothing was changed.\n';
-  return tick?.result === 'succeeded' ? 'A tick has succeeded.\n' : '';
+  const reached = testMessage?.sinks.filter(({ error }) => error === null) ?? [];
+  const ofTick = tick?.result === 'succeeded' ? 'A tick has succeeded.\n' : '';
+  const ofTest = reached.length > 0 ? `The test message was sent to ${sinkNames(reached)}.\n` : '';
+  return ofTick + ofTest;
+}
+
+const POD_LOGS_TEXT = `Alerts can quote the error from a failed job's log (health.podLogs). Minutehand's account
+can then read the log of every pod in the watched namespaces, and all sinks and the run
+history get lines from those logs.
+`;
+
+function podLogsQuestion({ confirm, stderr }: Io, flags: Flags): InstallDialog['askPodLogs'] {
+  if (confirm === undefined || flags.yes || flags['dry-run']) return undefined;
+  return () => {
+    stderr.write(POD_LOGS_TEXT);
+    return confirm("May alerts quote the job's log?");
+  };
 }
 
 async function readSlackUrl(io: Io, given: string | undefined): Promise<string | undefined> {
@@ -97,6 +120,7 @@ async function readSlackUrl(io: Io, given: string | undefined): Promise<string |
 function dialogOf(io: Io, flags: Flags): InstallDialog {
   return {
     readSlackUrl: () => readSlackUrl(io, flags.slack),
+    askPodLogs: podLogsQuestion(io, flags),
     show(preview) {
       printPreview(io, flags, preview.cluster, () => installPreviewText(preview));
     },
@@ -104,10 +128,11 @@ function dialogOf(io: Io, flags: Flags): InstallDialog {
       if (flags.yes || (await io.confirm?.('Continue?'))) return undefined;
       return `nothing was changed${io.confirm ? '' : '; without a terminal, confirm with --yes'}`;
     },
-    deployed({ notes }, willWait) {
+    deployed({ notes }, { tick, chats }) {
       if (flags.output !== 'text') return;
       io.stdout.write(`${notes.trim()}\n`);
-      if (willWait) io.stdout.write('\nWaiting for a tick. One starts every minute.\n');
+      if (chats.length > 0) io.stdout.write(`\nSending a test message to ${sinkNames(chats)}.\n`);
+      if (tick) io.stdout.write('\nWaiting for a tick. One starts every minute.\n');
     },
   };
 }

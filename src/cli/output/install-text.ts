@@ -1,6 +1,6 @@
 import type { InstallPreview } from '#app/install/install.ts';
 import type { Namespaces } from '#app/install/manifest.ts';
-import type { ReleaseSummary } from '#app/install/summary.ts';
+import type { AlertSummary, ReleaseSummary } from '#app/install/summary.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 
@@ -19,10 +19,23 @@ function programText({ image, storedProgram }: ReleaseSummary): string {
   return storedProgram ? `in ConfigMaps, on ${image}` : image;
 }
 
+function sinkText({ type, alertAfterSeconds, defaultWait }: AlertSummary): string {
+  if (defaultWait) return `${type}, after the default wait`;
+  return alertAfterSeconds === 0 ? type : `${type}, after ${spanText(alertAfterSeconds)} without a success`;
+}
+
+function defaultWaitLines({ alerts }: ReleaseSummary): readonly string[] {
+  const chat = alerts.find(({ defaultWait }) => defaultWait);
+  if (chat === undefined) return [];
+  return [
+    '',
+    `The default wait is ${spanText(chat.alertAfterSeconds)} without a success, and one failed run waits for the next if that`,
+    'is due within an hour. A job that fails at least half of the time is reported too.',
+  ];
+}
+
 function alertsText({ alerts, weeklySummary }: ReleaseSummary): string {
-  const sinks = alerts.map(({ type, alertAfterSeconds: wait }) =>
-    wait === 0 ? type : `${type}, after ${spanText(wait)} without a success`,
-  );
+  const sinks = alerts.map(sinkText);
   const summary = weeklySummary === null ? [] : [`a summary at ${weeklySummary} UTC`];
   return [...sinks, ...summary].join('; ') || 'off';
 }
@@ -61,6 +74,7 @@ export function installPreviewText(preview: InstallPreview): string {
     const change = earlier && earlier !== value ? ` (was: ${earlier})` : '';
     lines.push(`  ${label.padEnd(LABEL_WIDTH)}${value}${change}`);
   }
+  lines.push(...defaultWaitLines(summary));
   if (earlierVersion === null && summary.runsPodsIn !== null)
     lines.push('', 'It adds cluster-wide roles, and CRDs for backups. An uninstall keeps the CRDs.');
   if (endsTrial)

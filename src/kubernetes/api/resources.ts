@@ -10,4 +10,6 @@ export const PERSISTENT_VOLUME_CLAIM = resourceType(
   { shortNames: ['pvc'] },
 );
 
+export const SECRET = resourceType('', 'v1', 'Secret', 'secrets');
+
 export const POD = resourceType('', 'v1', 'Pod', 'pods', { shortNames: ['po'] });

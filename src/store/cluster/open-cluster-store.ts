@@ -235,6 +235,7 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
       setSpecField(session, { type, key, precondition }, path, value),
     annotateThroughStatus: (type, key, uid, annotations) =>
       annotateThroughStatus(session, { type, key }, uid, annotations),
+    deleteByUid: (type, key, uid) => deleteObject(session, { type, key, precondition: { uid } }),
     mergePatch: (type, key, uid, patch) => mergePatch(session, { type, key }, uid, patch),
     delete: (type, key, precondition, propagation) =>
       deleteObject(session, { type, key, precondition }, propagation),

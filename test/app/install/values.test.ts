@@ -2,10 +2,14 @@ import { readFile } from 'node:fs/promises';
 import { describe, expect, test } from 'vitest';
 import { readGivenValues } from '#app/install/given-values.ts';
 import { workingRevision } from '#app/install/release.ts';
-import { assertImageIsChosen, firstValues, nextValues } from '#app/install/values.ts';
+import { assertImageIsChosen, firstValues, nextValues, setsPodLogs } from '#app/install/values.ts';
 import { VERSION } from '#app/version.ts';
 
-const FILES = { 'image.yaml': 'image: { tag: mine }', 'shop.yaml': 'config: { namespaces: [shop] }' };
+const FILES = {
+  'logs.yaml': 'health: { podLogs: false }',
+  'image.yaml': 'image: { tag: mine }',
+  'shop.yaml': 'config: { namespaces: [shop] }',
+};
 const readText = async (path: string) => FILES[path] ?? readFile(path, 'utf8');
 
 async function flagsOf({ settings = [], files = [], ...flags }) {
@@ -20,6 +24,12 @@ const TEAMS = { notifications: { type: 'teams', url: 'https://teams.example' } }
 describe('the values of the next revision', () => {
   test.each([
     ['no flag keeps everything', { shards: 2, ...TEAMS }, {}, { shards: 2, ...TEAMS }],
+    [
+      'a no to the question about logs is stored',
+      { health: { enabled: true } },
+      { podLogs: false },
+      { health: { enabled: true, podLogs: false } },
+    ],
     [
       '--jobs-in on a watching release permits only that namespace',
       {},
@@ -98,6 +108,17 @@ describe('the values of the next revision', () => {
       crds: { backupClass: false },
     });
   });
+});
+
+test.each([
+  [undefined, {}, false],
+  [{ health: { enabled: true } }, { settings: ['health.enabled=true'] }, false],
+  [{ health: { podLogs: false } }, {}, true],
+  [undefined, { settings: ['shards=1,health.podLogs=false'] }, true],
+  [undefined, { files: ['logs.yaml'] }, true],
+])('the release %j and the call %j set health.podLogs: %s', async (earlier, call, expected) => {
+  const { given } = await flagsOf(call);
+  expect(setsPodLogs(earlier, given)).toBe(expected);
 });
 
 describe('--set', () => {

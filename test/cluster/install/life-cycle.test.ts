@@ -15,17 +15,17 @@ testOnSite(
     const first = await site.install('--slack -', { input: `${url}/services/SECRET\n` });
     expect(first).toMatch(/^In the cluster .*https:\/\/127\.0\.0\.1.*\n\nInstall Minutehand /);
     expect(first).toMatch(/Can run any pod in +no namespace\n/);
-    expect(first).toMatch(/--logs\n\nWaiting for a tick.*\nA tick has succeeded\.$/);
+    expect(first).toMatch(/\nA tick has succeeded\.\nThe test message was sent to default \(slack\)\.$/);
     expect(first).toContain('minutehand install --set health.podLogs=true');
     expect(await site.mustHelm('test minutehand --logs')).toContain('default (slack): sent');
-    expect(received.map(({ path }) => path)).toEqual(['/services/SECRET']);
+    expect(received.map(({ path }) => path)).toEqual(['/services/SECRET', '/services/SECRET']);
 
     const second = await site.install('--jobs-in shop --bucket backups/production --wait 0s');
     expect(second).toMatch(/Can run any pod in +shop \(was: no namespace\)\n/);
     expect(second).toMatch(
-      /Backups +backups\/production \(was: off\)\n +Alerts +slack, after 35 min without a success\n/,
+      /Backups +backups\/production \(was: off\)\n +Alerts +slack, after the default wait\n.*\n\nThe default wait is 35 min /,
     );
-    expect(second).toContain('Run minutehand install --set heartbeat.url=URL');
+    expect(second).toContain('Set heartbeat.url in a file, and run minutehand install --values FILE');
 
     // Only the API server knows that this label is invalid.
     const failed = await site.minutehand(

@@ -9,10 +9,14 @@ import type { WriteResult } from '#store/port.ts';
 import type { WriteTarget } from './patch-object.ts';
 import { toWriteResult } from './write-result.ts';
 
+interface DeleteTarget extends Omit<WriteTarget, 'precondition'> {
+  readonly precondition: { readonly uid: string; readonly resourceVersion?: string };
+}
+
 /** Detects an earlier attempt that succeeded but whose response was lost. */
 async function findEarlierSuccess(
   session: Session,
-  { type, key, precondition: { uid } }: WriteTarget,
+  { type, key, precondition: { uid } }: DeleteTarget,
   answer: RetriedResponse,
 ): Promise<boolean> {
   if (answer.state !== 'refused' || !answer.mayHaveArrived) return false;
@@ -26,7 +30,7 @@ async function findEarlierSuccess(
 /** Uses preconditions, so an object that changed after it was read is not deleted. */
 export async function deleteObject(
   session: Session,
-  target: WriteTarget,
+  target: DeleteTarget,
   propagation: 'Background' | 'Foreground' = 'Background',
 ): Promise<WriteResult> {
   const { client, dryRun } = session;

@@ -1,0 +1,49 @@
+/** Finds the chats that a revision adds or changes. */
+
+import type { SinkSettings } from '#app/config/config.ts';
+import { isChatSink } from '#app/notify/sink-policy.ts';
+import { urlSecret, urlVariable } from '#app/notify/url-source.ts';
+import { sameValue } from '#core/object/canonical.ts';
+import type { Json } from '#core/object/object.ts';
+import { textAt } from '#core/object/value-at.ts';
+import { SECRET } from '#kubernetes/api/resources.ts';
+import type { Manifest } from './manifest.ts';
+
+export interface ChatChanges {
+  /** The chats with a new name, type, URL or source of the URL. Filters and waits do not count. */
+  readonly changed: readonly SinkSettings[];
+  /** The release had no chat, and now has one. */
+  readonly addsFirst: boolean;
+}
+
+interface Chat {
+  readonly sink: SinkSettings;
+  /** It may contain the secret URL, so use it only to compare. */
+  readonly destination: Json;
+}
+
+/** The manifest has the content of the chart's own Secret, but only the name of another. */
+function urlOf(sink: SinkSettings, { objects, ticks }: Manifest): Json {
+  const source = urlSecret(sink, ticks?.cronJob);
+  if (source === undefined) return sink.urlFile ?? urlVariable(sink, ticks?.cronJob) ?? sink.urlEnv ?? null;
+  const secret = objects.find(({ kind, metadata }) => kind === SECRET.kind && metadata.name === source.name);
+  return { ...source, content: textAt(secret?.['data'] as Json, source.key) ?? null };
+}
+
+function chatsOf(manifest: Manifest | undefined): readonly Chat[] {
+  const installation = manifest?.ticks?.installation;
+  if (manifest === undefined || installation?.state !== 'found') return [];
+  const sinks = installation.config.notifications?.sinks ?? [];
+  return sinks
+    .filter(isChatSink)
+    .map((sink) => ({ sink, destination: [sink.name, sink.type, urlOf(sink, manifest)] }));
+}
+
+export function compareChats(earlier: Manifest | undefined, next: Manifest): ChatChanges {
+  const before = chatsOf(earlier);
+  const after = chatsOf(next);
+  const changed = after.filter(
+    ({ destination }) => !before.some((one) => sameValue(one.destination, destination)),
+  );
+  return { changed: changed.map(({ sink }) => sink), addsFirst: before.length === 0 && after.length > 0 };
+}

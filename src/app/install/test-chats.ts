@@ -1,0 +1,42 @@
+/** Sends the test message of `install`, and reports its failures. */
+
+import type { SinkSettings } from '#app/config/config.ts';
+import { findInstallationIn } from '#app/load/cluster-installation.ts';
+import { type ClusterTest, testInCluster, unstartedTest } from '#app/notify/cluster-test.ts';
+import { sinkNames } from '#app/notify/delivery-text.ts';
+import type { TestHost } from '#app/notify/run-test-job.ts';
+import { testCommand } from '#app/notify/test-installation.ts';
+import type { ClusterOptions } from '#app/ports.ts';
+import { type Notice, notice } from '#app/result.ts';
+import { RELEASE } from './helm.ts';
+
+/** It copies the live CronJob, because `helm template` does not know the cluster's platform. */
+export async function testChats(
+  host: TestHost,
+  chats: readonly SinkSettings[],
+  waitSeconds: number,
+): Promise<ClusterTest> {
+  const installation = await findInstallationIn(host.ports, host.store, RELEASE);
+  if (installation.state !== 'found') return unstartedTest(chats, installation.problem);
+  return testInCluster(host, installation, chats, waitSeconds);
+}
+
+export function testNotices(
+  { admitted, sinks }: ClusterTest,
+  { kubeconfig, context }: ClusterOptions,
+): readonly Notice[] {
+  const failed = sinks.filter(({ error }) => error !== null);
+  if (failed.length === 0) return [];
+  const problems = failed.map((sink) => {
+    const subject = `the release is installed, but the test message to ${sinkNames([sink])}`;
+    if (!admitted) return notice(`${subject} was not sent: ${sink.error}`, 'warning');
+    return notice(`${subject} failed: ${sink.error}`, 'error');
+  });
+  const names = failed.map(({ name }) => name);
+  const command = testCommand({
+    cluster: { kind: 'cluster', kubeconfig, context },
+    namespace: RELEASE,
+    names,
+  });
+  return [...problems, notice(`to test again, run ${command}`)];
+}

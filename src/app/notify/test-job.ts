@@ -1,0 +1,65 @@
+/** Builds the Job that sends a test message. Its pod is the tick's, so it has the same Secrets and network path. */
+
+import { parseSettingFlags } from '#app/config/overrides.ts';
+import { takesArguments } from '#app/load/tick-arguments.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { asObject, itemsAt, objectAt, scalarTextsAt, textMembers } from '#core/object/value-at.ts';
+import { tickContainer } from '#kubernetes/api/tick-cron-job.ts';
+
+/** Kubernetes removes the Job of a command that was killed. */
+const TTL_SECONDS = 60;
+/** The Job's deadline deletes its pod, so it must come after the command's last look. */
+const DEADLINE_MARGIN_SECONDS = 10;
+
+export interface TestJobOptions {
+  /** Makes the Job's name unique. */
+  readonly suffix: string;
+  /** Empty means all sinks. */
+  readonly names: readonly string[];
+  readonly waitSeconds: number;
+}
+
+function testContainer(cronJob: KubeObject, names: readonly string[]): JsonObject | undefined {
+  const tick = asObject(tickContainer(cronJob));
+  const { config } = parseSettingFlags(scalarTextsAt(tick, 'args'));
+  // A wrapper could ignore the arguments, and run a tick.
+  if (!takesArguments(tick) || typeof config !== 'string') return undefined;
+  const args = ['notify', 'test', '--config', config, ...names.flatMap((name) => ['--sink', name])];
+  return { ...tick, args, terminationMessagePolicy: 'FallbackToLogsOnError' };
+}
+
+/**
+ * The Job has no owner, so it does not count as a tick. Undefined unless the CronJob passes its arguments, with
+ * `--config`, directly to Minutehand.
+ */
+export function testJobOf(cronJob: KubeObject, options: TestJobOptions): KubeObject | undefined {
+  const container = testContainer(cronJob, options.names);
+  if (container === undefined) return undefined;
+  const jobTemplate = objectAt(cronJob.spec, 'jobTemplate');
+  const template = objectAt(jobTemplate, 'spec', 'template');
+  // A first pull of the image can exceed the deadline of a tick's pod.
+  const activeDeadlineSeconds = Math.ceil(options.waitSeconds) + DEADLINE_MARGIN_SECONDS;
+  const pod = {
+    ...objectAt(template, 'spec'),
+    containers: itemsAt(template, 'spec', 'containers').with(0, container),
+    restartPolicy: 'Never',
+    activeDeadlineSeconds,
+  };
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: {
+      name: `minutehand-notify-test-${options.suffix}`,
+      namespace: cronJob.metadata.namespace ?? '',
+      labels: textMembers(objectAt(jobTemplate, 'metadata', 'labels')),
+      annotations: textMembers(objectAt(jobTemplate, 'metadata', 'annotations')),
+    },
+    spec: {
+      activeDeadlineSeconds,
+      // A retry would repeat the message in the sinks that have accepted it.
+      backoffLimit: 0,
+      ttlSecondsAfterFinished: TTL_SECONDS,
+      template: { ...template, spec: pod },
+    },
+  };
+}

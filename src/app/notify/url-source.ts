@@ -1,0 +1,41 @@
+/** Finds where the tick's pod gets a sink's URL from. */
+
+import { posix } from 'node:path';
+import type { SinkSettings } from '#app/config/config.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
+import { itemsAt, textAt } from '#core/object/value-at.ts';
+import { POD_SPEC, tickContainer } from '#kubernetes/api/tick-cron-job.ts';
+
+export interface SecretKey {
+  readonly name: string;
+  readonly key: string;
+}
+
+/** The entry of the container's `env` that the sink names. */
+export function urlVariable({ urlEnv }: SinkSettings, cronJob: KubeObject | undefined): Json | undefined {
+  return itemsAt(tickContainer(cronJob), 'env').findLast((one) => textAt(one, 'name') === urlEnv);
+}
+
+function secretOfVariable(variable: Json | undefined): SecretKey | undefined {
+  const name = textAt(variable, 'valueFrom', 'secretKeyRef', 'name');
+  const key = textAt(variable, 'valueFrom', 'secretKeyRef', 'key');
+  return name === undefined || key === undefined ? undefined : { name, key };
+}
+
+function secretOfFile(path: string, cronJob: KubeObject | undefined): SecretKey | undefined {
+  const { dir, base } = posix.parse(path);
+  const mount = itemsAt(tickContainer(cronJob), 'volumeMounts').find(
+    (one) => textAt(one, 'mountPath') === dir,
+  );
+  const volumes = itemsAt(cronJob?.spec, ...POD_SPEC, 'volumes');
+  const volume = volumes.find((one) => textAt(one, 'name') === textAt(mount, 'name'));
+  const name = textAt(volume, 'secret', 'secretName');
+  const renamed = itemsAt(volume, 'secret', 'items').find((one) => textAt(one, 'path') === base);
+  return name === undefined ? undefined : { name, key: textAt(renamed, 'key') ?? base };
+}
+
+/** Undefined if the URL has another source, or none. */
+export function urlSecret(sink: SinkSettings, cronJob: KubeObject | undefined): SecretKey | undefined {
+  if (sink.urlFile !== undefined) return secretOfFile(sink.urlFile, cronJob);
+  return secretOfVariable(urlVariable(sink, cronJob));
+}
