@@ -1,5 +1,5 @@
-# whole-cluster with health and notifications. Put the URL in a Secret:
-#   kubectl create secret generic minutehand-notifications -n minutehand --from-literal=url=URL
+# whole-cluster with health and notifications. Save the URL in the file url.txt, and put that in a Secret:
+#   kubectl create secret generic minutehand-notifications -n minutehand --from-file=url=url.txt
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
