@@ -5,10 +5,11 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { blocksOf, sectionOf } from '#test/cluster/readme/blocks.ts';
 import { withDistantSlot } from '#test/cluster/support/distant-slot.ts';
+import { runInTerminal } from '#test/support/terminal.ts';
 import { IMAGES } from '#test/system/node/images.ts';
 import { eventually, get, KUBECONFIG, kubectl, SHOP, SYSTEM } from '#test/system/node/support/cluster.ts';
 import { POSTGRESQL } from '#test/system/node/support/databases.ts';
-import { podSpec, shell } from '#test/system/node/support/manifests.ts';
+import { cronJob, podSpec, shell, soon } from '#test/system/node/support/manifests.ts';
 import { statefulSet } from '#test/system/node/support/plans.ts';
 import {
   receivedMessages,
@@ -31,12 +32,28 @@ const ANSWERS = `minutehand() {
   if [ "$1" = install ]; then command minutehand "$@" --yes ${SLOW_NODE} <<<"$WEBHOOK"; else command minutehand "$@"; fi
 }`;
 
-let webhook = '';
+/** Leaves the questions to the terminal. */
+const NO_ANSWERS = `minutehand() { command minutehand "$@" $([ "$1" != install ] || echo ${SLOW_NODE}); }`;
+const LOGS_QUESTION = "May alerts quote the job's log? [y/N]";
+
+let receiver = '';
+
+function scriptOf(wrapper: string, commands: string): string {
+  const [path] = /^export PATH=.*/m.exec(SET_UP.text);
+  return [path, `cd '${folder}'`, wrapper, commands].join('\n');
+}
+
+/** Runs the README's commands on a pseudo-terminal. It types the URL, and answers each question with yes. */
+function runReadme(url: string) {
+  const file = join(folder, 'readme.sh');
+  writeFileSync(file, scriptOf(NO_ANSWERS, SET_UP.text.match(/^minutehand .*\n/gm).join('')));
+  const answers = { 'URL (not shown):': url, [LOGS_QUESTION]: 'y', 'Continue? [y/N]': 'y' };
+  return runInTerminal(`bash -eu '${file}'`, answers, { env: { KUBECONFIG } });
+}
 
 async function run(commands: string): Promise<string> {
-  const [path] = /^export PATH=.*/m.exec(SET_UP.text);
-  const script = [path, `cd '${folder}'`, ANSWERS, commands].join('\n');
-  const env = { KUBECONFIG, WEBHOOK: webhook };
+  const script = scriptOf(ANSWERS, commands);
+  const env = { KUBECONFIG, WEBHOOK: `${receiver}/SECRET` };
   const { all } = await execa('bash', ['-euo', 'pipefail', '-c', script], {
     env,
     all: true,
@@ -58,7 +75,7 @@ function follow(page: string, heading: string, file?: string): string {
 async function emptyCluster(): Promise<void> {
   for (const namespace of ['minutehand', SYSTEM])
     await run(`helm uninstall minutehand -n ${namespace} --ignore-not-found --no-hooks`);
-  await kubectl('delete cronjob/broken -n default --ignore-not-found');
+  await kubectl('delete cronjob/broken cronjob/nightly -n default --ignore-not-found');
   await kubectl(`delete namespace minutehand shop ${SYSTEM} ${SHOP} --ignore-not-found --timeout=10m`);
   await kubectl('delete crd -l app.kubernetes.io/part-of=minutehand');
 }
@@ -73,6 +90,31 @@ async function startDatabase(): Promise<void> {
   for (const object of [secret, workload]) await kubectl('create -n shop -f -', JSON.stringify(object));
 }
 
+async function awaitAlert(name: string): Promise<string> {
+  const findAlert = async () =>
+    (await receivedMessages()).find(({ text }) => text.includes(`default/${name}`));
+  const { text } = await eventually('the alert arrives', findAlert, 10);
+  return text;
+}
+
+async function expectNoTestObjects(): Promise<void> {
+  const isClean = async () => !(await kubectl('get jobs,pods -n minutehand -o name')).includes('notify-test');
+  await eventually("the test message's Job and pod are gone", isClean, 1);
+}
+
+/**
+ * Creates a daily CronJob whose next run fails. Its status says that yesterday's run has succeeded, because a chat
+ * would hear of a new CronJob only after 35 minutes.
+ */
+async function createFailingNightlyJob(): Promise<void> {
+  const container = shell('echo connecting; echo "FATAL: database orders does not exist" >&2; exit 1');
+  const nightly = cronJob({ name: 'nightly' }, { schedule: soon() }, container);
+  await kubectl('create -n default -f -', JSON.stringify(nightly));
+  const lastSuccessfulTime = new Date(Date.now() - 23 * 3_600_000).toISOString();
+  const patch = JSON.stringify({ status: { lastSuccessfulTime } });
+  await kubectl(`patch cronjob/nightly -n default --subresource=status --type=merge -p ${patch}`);
+}
+
 export function defineFirstSteps(): void {
   beforeAll(async () => {
     await execa('npm', ['run', 'build']);
@@ -80,23 +122,45 @@ export function defineFirstSteps(): void {
     // The servers that the reader already has.
     await kubectl(`create namespace ${SHOP}`);
     await kubectl('wait serviceaccount/default --for=create');
-    webhook = `${await startReceiver()}/SECRET`;
+    receiver = await startReceiver();
   });
   afterAll(emptyCluster);
 
-  test("the README's commands install Minutehand on the stock image, and show no URL", async () => {
-    const output = await run(SET_UP.text.match(/^minutehand .*\n/gm).join(''));
+  test("the README's commands in a terminal install Minutehand, send one test message, and show no URL", async () => {
+    const { code, output } = await runReadme(`${receiver}/SECRET`);
+    expect(code, output).toBe(0);
+    expect(output).toContain(LOGS_QUESTION);
     expect(output).toContain(`in ConfigMaps, on ${IMAGES.node}`);
-    expect(output).toContain('A tick has succeeded.');
+    expect(output).toContain('A tick has succeeded.\nThe test message was sent to default (slack).');
     expect(output).not.toContain('SECRET');
+    expect(await receivedMessages()).toMatchObject([{ text: expect.stringContaining('test message') }]);
+    await expectNoTestObjects();
+  });
+
+  test('a nightly CronJob without annotations or a termination message policy gives an alert with its error', async () => {
+    await createFailingNightlyJob();
+    const text = await awaitAlert('nightly');
+    await kubectl('delete cronjob/nightly -n default');
+    expect(text).toContain('FATAL: database orders does not exist');
+  });
+
+  test('with a webhook that answers 404, install exits with 3, and its command tests that chat again', async () => {
+    const { code, output } = await runReadme(`${receiver}/gone/SECRET`);
+    expect(code, output).toBe(3);
+    expect(output).toMatch(/response\s+was\s+404:\s+no_service/);
+    expect(output).not.toContain('SECRET');
+    const [command] = /minutehand notify test .*--sink.*/.exec(output);
+    await expect(run(command)).rejects.toMatchObject({
+      exitCode: 1,
+      stdout: expect.stringContaining('default (slack): failed: the response was 404'),
+    });
+    await expectNoTestObjects();
   });
 
   test('the guide to notifications gives a test message, and an alert with its cause', async () => {
     const output = await run(follow('docs/guides/notifications.md', 'Send alerts to Slack', 'broken.yaml'));
-    expect(output).toContain('default (slack): sent');
-    const findAlert = async () =>
-      (await receivedMessages()).find(({ text }) => text.includes('default/broken'));
-    const { text } = await eventually('the alert arrives', findAlert, 10);
+    expect(output).toContain('The test message was sent to default (slack).');
+    const text = await awaitAlert('broken');
     await run('kubectl delete -f broken.yaml');
     expect(text).toMatch(/is failing: `permission denied for table orders`/);
   });
@@ -133,8 +197,10 @@ export function defineFirstSteps(): void {
     expect(backups).toMatchObject([{ phase: 'Ready', verification: { result: 'Passed' } }]);
   });
 
-  test('the only alerts are about the broken CronJob', async () => {
+  test('the only alerts are about the broken CronJobs', async () => {
     const texts = (await receivedMessages()).map(({ text }) => text).join('\n');
-    expect(new Set(texts.match(/`(CronJob|Plan) \S+`/g))).toEqual(new Set(['`CronJob default/broken`']));
+    expect(new Set(texts.match(/`(CronJob|Plan) \S+`/g))).toEqual(
+      new Set(['`CronJob default/nightly`', '`CronJob default/broken`']),
+    );
   });
 }

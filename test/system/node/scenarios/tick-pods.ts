@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { get, kubectl, SYSTEM } from '#test/system/node/support/cluster.ts';
-import { helm } from '#test/system/node/support/installation.ts';
+import { helm, minutehandWithoutConfig } from '#test/system/node/support/installation.ts';
 import { receivedMessages } from '#test/system/node/support/servers.ts';
 import { runTickPod } from '#test/system/node/support/tick-pod.ts';
 
@@ -21,5 +21,11 @@ export function defineTickPods(): void {
   test('helm test delivers a message to the notification sink', async () => {
     await helm('test');
     expect(await receivedMessages()).toMatchObject([{ test: true }]);
+  });
+
+  test('notify test --in-cluster delivers a message from the own image', async () => {
+    const before = await receivedMessages();
+    expect(await minutehandWithoutConfig('notify test --in-cluster')).toBe('default (webhook): sent');
+    expect((await receivedMessages()).slice(before.length)).toMatchObject([{ test: true }]);
   });
 }

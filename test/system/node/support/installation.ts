@@ -32,6 +32,11 @@ export async function minutehand(line: string, kubeconfig = KUBECONFIG): Promise
   return (await execa(process.execPath, [BUNDLE, ...line.split(' '), ...flags])).stdout;
 }
 
+/** Runs a command that must find the installation itself. */
+export async function minutehandWithoutConfig(line: string): Promise<string> {
+  return (await execa(process.execPath, [BUNDLE, ...line.split(' '), '--kubeconfig', KUBECONFIG])).stdout;
+}
+
 /**
  * Runs ticks on the host until `ask` returns a result, which is faster than waiting for a pod each minute. They
  * have the release's token and configuration, but send no notifications.

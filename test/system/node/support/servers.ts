@@ -35,11 +35,12 @@ export function createSecret(name: string, stringData: Readonly<Record<string, s
 
 const RECEIVER = `
   require('node:http').createServer(async (request, response) => {
+    if (request.url.startsWith('/gone/')) return response.writeHead(404).end('no_service');
     console.log(JSON.stringify(await require('node:stream/consumers').json(request)));
     response.end();
   }).listen(8080, '0.0.0.0', () => console.log('listening'));`;
 
-/** Starts a webhook that logs each message, and returns its URL. */
+/** Starts a webhook that logs each message, and returns its URL. It answers 404 below /gone/. */
 export async function startReceiver(): Promise<string> {
   const container = { image: IMAGES.node, command: ['/nodejs/bin/node', '-e', RECEIVER] };
   return `http://${await startServer('receiver', container, /listening/)}:8080`;
