@@ -19,21 +19,21 @@ import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { incompleteReason, type Listing, listingOf, type Observed, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
-import { isObject } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
-import { CORE_WARNING_EVENT, EVENT, WARNING_EVENT } from '#core/object/resource.ts';
+import { COMPLETED_EVENT, CORE_WARNING_EVENT, EVENT, WARNING_EVENT } from '#core/object/resource.ts';
+import { itemsAt, storedFields } from '#core/object/value-at.ts';
 import type { PodSelector } from '#core/run/phase.ts';
 import { withInstallCommand } from '#core/text/install-advice.ts';
 import type { StartProblems } from '#health/next-run/next-run.ts';
 import { type EventIndex, indexEvents } from '#health/past/events.ts';
+import { isCompletion } from '#health/past/failed-jobs.ts';
 import { assessSchedule, type HealthInput, worstFirst } from '#health/status/assess.ts';
 import type { Evidence, ScheduleHealth } from '#health/status/health.ts';
 import { mayAwaitStaging, withStagingProblem } from '#health/status/staging.ts';
 import { POD } from '#kubernetes/api/resources.ts';
 import { DISK_ADVICE_ANNOTATION } from '#kubernetes/pods/disk-advice.ts';
-import { containersWithLogFallback, LOG_FALLBACK } from '#kubernetes/pods/pod-cause.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { ListOptions } from '#store/port.ts';
 import { type LogOptions, withLogs } from './read-logs.ts';
@@ -107,12 +107,14 @@ function compactPod(pod: KubeObject): KubeObject {
   const { managedFields: _fields, annotations, ...rest } = metadata;
   const advice = annotations?.[DISK_ADVICE_ANNOTATION];
   const kept = advice === undefined ? rest : { ...rest, annotations: { [DISK_ADVICE_ANNOTATION]: advice } };
-  const { nodeName = null, schedulerName = null } = isObject(spec) ? spec : {};
-  const containers = containersWithLogFallback(pod).map((name) => ({
-    name,
-    terminationMessagePolicy: LOG_FALLBACK,
-  }));
-  return { apiVersion, kind, metadata: kept, spec: { nodeName, schedulerName, containers }, status };
+  const compact = (list: string): JsonObject[] =>
+    itemsAt(spec, list).map((one) => storedFields(one, ['name', 'terminationMessagePolicy', 'resources']));
+  const keptSpec = {
+    ...storedFields(spec, ['nodeName', 'schedulerName', 'resources']),
+    containers: compact('containers'),
+    initContainers: compact('initContainers'),
+  };
+  return { apiVersion, kind, metadata: kept, spec: keptSpec, status };
 }
 
 /** Lists a namespace's Warning events from whichever of the two API groups can be read, or is in the files. */
@@ -151,6 +153,7 @@ function evidenceReader(
 ) {
   const wantedPods = new Map<string, { namespace: string; label: string; values: Set<string> }>();
   const wantedEvents = new Set<string>();
+  const wantedCompletions = new Set<string>();
   let requests = 0;
   const asking: Evidence = {
     pods: (namespace, { label, values }) => {
@@ -162,6 +165,11 @@ function evidenceReader(
     },
     warnings: (namespace) => {
       wantedEvents.add(namespace);
+      requests += 1;
+      return [];
+    },
+    completions: (namespace) => {
+      wantedCompletions.add(namespace);
       requests += 1;
       return [];
     },
@@ -180,6 +188,10 @@ function evidenceReader(
     onUnread(WARNING_EVENT.plural, listing);
     return [namespace, completeObjects(listing, namespace)] as const;
   };
+  const listCompletions = async (namespace: string) => {
+    const listing = await listType(reader, COMPLETED_EVENT, inNamespacesOf([{ namespace }]));
+    return [namespace, objectsIn(listing).filter(isCompletion)] as const;
+  };
   async function read(): Promise<Evidence> {
     const pods = new Map(
       await mapLimited([...wantedPods], LISTS_AT_ONCE, async ([id, { namespace, label, values }]) => {
@@ -194,12 +206,14 @@ function evidenceReader(
       }),
     );
     const events = new Map(await mapLimited([...wantedEvents], LISTS_AT_ONCE, listEvents));
+    const completions = new Map(await mapLimited([...wantedCompletions], LISTS_AT_ONCE, listCompletions));
     return {
       pods: (namespace, { label, values }) => {
         const byValue = pods.get(`${namespace} ${label}`);
         return byValue && values.flatMap((value) => byValue.get(value) ?? []);
       },
       warnings: (namespace) => events.get(namespace) ?? [],
+      completions: (namespace) => completions.get(namespace) ?? [],
     };
   }
   return { asking, requests: () => requests, read };

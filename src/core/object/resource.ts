@@ -28,6 +28,9 @@ export const EVENT = resourceType('events.k8s.io', 'v1', 'Event', 'events', { sh
 /** Lists the Warning events of all reporters. `EVENT` lists only Minutehand's own events. */
 export const WARNING_EVENT: ResourceType = { ...EVENT };
 
+/** Lists the events with the reason `Completed`, of all reporters. */
+export const COMPLETED_EVENT: ResourceType = { ...EVENT };
+
 /** Warning events in the core API group, which the built-in role `view` may list. */
 export const CORE_WARNING_EVENT = resourceType('', 'v1', 'Event', 'events');
 

@@ -1,18 +1,10 @@
-/** Reads the failures of a schedule's Jobs from events, which outlast the Jobs by an hour. */
+/** Reads the outcomes of a schedule's Jobs from events, which outlast the Jobs by an hour. */
 
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { textMember } from '#core/object/value-at.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-
-/** The reasons with which the Job controller fails a Job. */
-const FAILURE_REASONS: readonly unknown[] = [
-  'BackoffLimitExceeded',
-  'DeadlineExceeded',
-  'PodFailurePolicy',
-  'MaxFailedIndexesExceeded',
-  'FailedIndexes',
-];
+import { JOB_FAILURE_REASONS } from '#kubernetes/pods/limit-causes.ts';
 
 /** The CronJob controller has written `status` and `condition` in different versions. */
 const SAW_FAILED_JOB = /Saw completed job: (\S+), (?:status|condition): Failed$/;
@@ -25,7 +17,8 @@ export interface FailedJob {
 function failedJobName(event: KubeObject): string | undefined {
   const regarding = event['regarding'] as Json;
   if (event['reason'] === 'SawCompletedJob') return SAW_FAILED_JOB.exec(String(event['note']))?.[1];
-  const isFailure = textMember(regarding, 'kind') === 'Job' && FAILURE_REASONS.includes(event['reason']);
+  const isFailure =
+    textMember(regarding, 'kind') === 'Job' && JOB_FAILURE_REASONS.includes(String(event['reason']));
   return isFailure ? textMember(regarding, 'name') : undefined;
 }
 
@@ -35,6 +28,11 @@ export function failedJobsIn(events: readonly KubeObject[]): readonly FailedJob[
     const name = failedJobName(event);
     return name === undefined ? [] : { name, event };
   });
+}
+
+/** Whether the event reports that a Job has succeeded. */
+export function isCompletion({ reason, regarding }: KubeObject): boolean {
+  return reason === 'Completed' && textMember(regarding as Json, 'kind') === 'Job';
 }
 
 /** The minute of the slot, if this is the name of one of the schedule's Jobs. */

@@ -14,8 +14,25 @@ import type { Run } from '#core/run/phase.ts';
 import { type QueueWait, RENEW_SECONDS } from '#core/run/queue-wait.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { excerpt, isLivePod, isStarting, type PodCause, reasonText } from '#kubernetes/pods/pod-cause.ts';
-import { explainRun, type InspectedCause, inspectRun, latestWarning, nearestWarning } from './causes.ts';
+import {
+  excerpt,
+  hasRun,
+  isLivePod,
+  isStarting,
+  namesExit,
+  outlastsContainer,
+  type PodCause,
+  reasonText,
+  runningLogs,
+} from '#kubernetes/pods/pod-cause.ts';
+import {
+  explainRun,
+  type InspectedCause,
+  inspectRun,
+  latestWarning,
+  nearestWarning,
+  podsOfRun,
+} from './causes.ts';
 import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
 import { mayHideHang, type TimedRuns, withoutNodeWaits } from './node-wait.ts';
 import type { RunOutcomes, RunSeries } from './run-series.ts';
@@ -39,6 +56,9 @@ const PICK_UP_SECONDS = 300;
 const FIRST_RUN_SECONDS = 6 * HOUR;
 /** With slots this far apart, a run is assumed to end before the next one. */
 const SPARSE_SECONDS = 6 * HOUR;
+
+const SIDECAR_ADVICE =
+  'if the remaining container is a sidecar, make it an init container with restartPolicy: Always';
 
 function countOf({ status }: KubeObject, field: string): number {
   return Number(memberAt(status, field) ?? 0);
@@ -80,9 +100,15 @@ function findLongRun(series: RunSeries, { runs, usual }: TimedRuns, now: Instant
   return findStuckRun(candidates, { ...series, usual }, now);
 }
 
-function longRunAdvice(series: RunSeries, { since }: StuckRun, now: Instant): string {
+function longRunAdvice(
+  series: RunSeries,
+  { since }: StuckRun,
+  pods: readonly KubeObject[],
+  now: Instant,
+): string {
   const blocksSlot = series.forbidsOverlap && (series.next(since) ?? Infinity) <= now;
   const effect = blocksSlot ? ', and blocks later slots until it ends or you delete it' : '';
+  if (pods.some(outlastsContainer)) return `${effect}; ${SIDECAR_ADVICE}, and delete this run`;
   return `${effect}; if that is normal, ${hasDeclaredLimit(series) ? 'raise' : 'set'} ${MAX_DURATION_ANNOTATION}`;
 }
 
@@ -98,8 +124,11 @@ function tooLong(
   if (stuck === undefined) return undefined;
   const { run, ...diagnosis } = stuck;
   const mayBeNormal = diagnosis.reason === 'RunTooLong' && !outcomes.leftovers.includes(run);
-  const message = mayBeNormal ? diagnosis.message + longRunAdvice(series, stuck, now) : diagnosis.message;
-  return { ...diagnosis, message, ...explainRun(series, run, evidence) };
+  const pods = podsOfRun(series, run, evidence)?.filter(isLivePod) ?? [];
+  const advice = mayBeNormal ? longRunAdvice(series, stuck, pods, now) : '';
+  const found = explainRun(series, run, evidence);
+  const logs = found.logs ?? pods.map(runningLogs).find(Boolean);
+  return { ...diagnosis, message: diagnosis.message + advice, ...found, logs };
 }
 
 /** An active run that is being inspected. */
@@ -230,7 +259,7 @@ function withoutController(suspect: Suspect, podless: Diagnosis | undefined): Di
 function withSidecar({ name, started, usual = 0, now }: Suspect, cause: PodCause): Diagnosis | undefined {
   const { since, text, logs } = cause;
   if (Math.min(now - started - usual, now - (since ?? 0)) < SIDECAR_SECONDS) return undefined;
-  const message = `${name} does not end; if the remaining container is a sidecar, make it an init container with restartPolicy: Always`;
+  const message = `${name} does not end; ${SIDECAR_ADVICE}`;
   return { reason: 'RunNotReady', message, since, cause: text, logs };
 }
 
@@ -277,15 +306,26 @@ function stillUnstarted({ name, run, started: since, now, evidence }: Suspect): 
   return cause === undefined ? undefined : { reason: 'RunPending', message, since, cause };
 }
 
-function byCause({ name, started, now }: Suspect, cause: InspectedCause): Diagnosis {
+/** Tells a Job that has run from one that has never started. */
+function startProblem({ name, series, run, evidence }: Suspect, { text }: PodCause): string {
+  if (namesExit(text)) return `${name} has been crashing`;
+  const hasEndedPod = isJob(run) && countOf(run.object, 'failed') + countOf(run.object, 'succeeded') > 0;
+  const hasBegun = hasEndedPod || podsOfRun(series, run, evidence)?.some(hasRun);
+  return hasBegun
+    ? `${name} has run, and has been unable to continue`
+    : `${name} has been unable to start a pod`;
+}
+
+function byCause(suspect: Suspect, cause: InspectedCause): Diagnosis {
+  const { name, started, now } = suspect;
   const { state, since = started, text, logs, logTail } = cause;
   const details = { cause: text, logs, logTail };
   const isStuck = now - since >= TIMEOUT_SECONDS[state];
   if (state === 'hung') {
-    const message = `${name} has failed, but its pod does not end`;
+    const message = `${name} has failed, but its pod does not end; ${SIDECAR_ADVICE}`;
     return { reason: isStuck ? 'RunTooLong' : 'RunNotReady', message, since, ...details };
   }
-  if (isStuck) return { ...cannotStart(`${name} has been unable to start a pod`, since, now), ...details };
+  if (isStuck) return { ...cannotStart(startProblem(suspect, cause), since, now), ...details };
   const waiting = `${name} is waiting for its pod, and counts as stuck after ${spanText(TIMEOUT_SECONDS[state])}`;
   const message = state === 'failed' ? `${name} is retrying` : waiting;
   return { reason: 'RunNotReady', message, ...details };
@@ -315,6 +355,8 @@ export function judgeActiveRuns(
     const message = `${current.message}; it predates the last edit, so delete it if that was the fix`;
     return { ...current, message };
   }
+  if (current?.reason === 'PodCannotStart' && outcomes.active.every(isJob))
+    return { ...current, message: `${current.message}; if you fix its template, also delete this Job` };
   const left = current ? undefined : judgeRuns(series, { ...outcomes, active: outcomes.leftovers }, context);
   if (left === undefined || !isUnhealthyReason(left)) return current;
   const message = `${left.message}; a later run has succeeded, so delete this one`;

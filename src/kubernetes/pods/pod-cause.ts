@@ -12,6 +12,7 @@ import { memberAt, textMember } from '#core/object/value-at.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
 import { diskAdvice } from './disk-advice.ts';
+import { memoryAdvice } from './memory-advice.ts';
 import { isStrategyPod, withoutOutcome } from './strategy-pod.ts';
 
 /** The reason why a run's pod has failed or makes no progress. */
@@ -31,7 +32,7 @@ export interface PodCause {
   readonly since?: Instant | undefined;
 }
 
-export const LOG_FALLBACK = 'FallbackToLogsOnError';
+const LOG_FALLBACK = 'FallbackToLogsOnError';
 
 const MAX_TEXT = 700;
 /** A container that has crashed this often is unlikely to start working. */
@@ -105,7 +106,7 @@ function logsCommand({ metadata }: KubeObject, container: string, isPrevious = f
 }
 
 /** The names of the containers whose termination message is the end of their log, unless they write their own. */
-export function containersWithLogFallback({ spec }: KubeObject): readonly string[] {
+function containersWithLogFallback({ spec }: KubeObject): readonly string[] {
   return ['containers', 'initContainers']
     .flatMap((list) => memberAt(spec, list) ?? [])
     .filter((container) => textMember(container, 'terminationMessagePolicy') === LOG_FALLBACK)
@@ -164,7 +165,9 @@ function containerCause(pod: KubeObject): PodCause | undefined {
   const now = waiting ? ' and is in CrashLoopBackOff' : ' and was restarted';
   const how = `${reason === 'Error' ? '' : ` (${reason})`}${ended ? '' : now}`;
   const detail = terminationText(pod, message);
-  const text = `container ${name} exited with ${memberAt(end, 'exitCode')}${how}${detail && `: ${detail}`}`;
+  const exit = `container ${name} exited with ${memberAt(end, 'exitCode')}${how}${detail && `: ${detail}`}`;
+  const advice = reason === 'OOMKilled' ? memoryAdvice(pod, name) : undefined;
+  const text = advice === undefined ? exit : `${exit}; ${advice}`;
   const other = containersOf(pod, 'containerStatuses').find(({ isRunning }) => isRunning);
   const failedLog = failedLogOf(pod, name, end, ended === undefined);
   if (ended && other && restarts === 0) {
@@ -250,6 +253,29 @@ export function podCause(pod: KubeObject, events: readonly KubeObject[] = []): P
   return advice ? { ...cause, text: `${cause.text.replace(/\.$/, '')}; ${excerpt(advice)}` } : cause;
 }
 
+/** Whether a container has ended for good, and another keeps the pod alive. */
+export function outlastsContainer(pod: KubeObject): boolean {
+  const main = containersOf(pod, 'containerStatuses');
+  const hasEnded = main.some(
+    ({ ended, restarts }) => ended && (restarts === 0 || memberAt(ended, 'exitCode') === 0),
+  );
+  return hasEnded && main.some(({ isRunning }) => isRunning);
+}
+
+/** Whether a container of the pod has ended at least once. */
+export function hasRun(pod: KubeObject): boolean {
+  return containersOf(pod, 'containerStatuses').some(({ end }) => end !== undefined);
+}
+
+/** The command that prints the log of the pod's first running container. */
+export function runningLogs(pod: KubeObject): string | undefined {
+  const containers = containersOf(pod, 'containerStatuses');
+  const inits = containersOf(pod, 'initContainerStatuses');
+  // Sidecars among the init containers start first, and keep running.
+  const running = [...containers, ...inits.toReversed()].find(({ isRunning }) => isRunning);
+  return running && logsCommand(pod, running.name).logs;
+}
+
 /** Whether the pod can still run. */
 export function isLivePod({ status, metadata }: KubeObject): boolean {
   return !['Succeeded', 'Failed'].includes(textMember(status, 'phase') ?? '') && !metadata.deletionTimestamp;
@@ -288,6 +314,11 @@ export function jobCause(
 /** Whether a stored cause has the exit of a container. Statuses and the run history store only its text. */
 export function namesExit(cause = ''): boolean {
   return /\bcontainer \S+ exited with /.test(cause);
+}
+
+/** Whether a stored cause says how a pod or its container has ended, and not why it was slow to start. */
+export function namesEnd(cause = ''): boolean {
+  return namesExit(cause) || cause.includes('the pod was stopped: ');
 }
 
 /** Formats a cause and its log command for a status message. */

@@ -103,9 +103,46 @@ test.each([
   ];
   expect(await statusOf(objects, '05:10:30')).toMatchObject({
     ...expected,
-    cause: 'an earlier attempt failed: container main exited with 137 (OOMKilled)',
+    cause: expect.stringMatching(/^an earlier attempt failed: container main exited with 137 \(OOMKilled\)/),
     logs: 'kubectl logs -n tools a -c main',
   });
+});
+
+const LIMITED = { resources: { limits: { memory: '256Mi' } } };
+const OOM = { terminated: { exitCode: 137, reason: 'OOMKilled' } };
+const MAIN_OOM = { containerStatuses: [{ name: 'main', state: OOM }] };
+const RESTARTED = { containerStatuses: [{ name: 'main', state: { running: {} }, lastState: OOM }] };
+
+test.each([
+  ['a container', 'its memory limit is 256Mi', { containers: [{ name: 'main', ...LIMITED }] }, MAIN_OOM],
+  [
+    'a restarted container',
+    'its memory limit is 256Mi',
+    { containers: [{ name: 'main', ...LIMITED }] },
+    RESTARTED,
+  ],
+  [
+    'an init container',
+    'its memory limit is 256Mi',
+    { initContainers: [{ name: 'dump', ...LIMITED }], containers: [{ name: 'main' }] },
+    { initContainerStatuses: [{ name: 'dump', state: OOM }] },
+  ],
+  [
+    'a pod with a limit',
+    "the pod's memory limit is 256Mi",
+    { ...LIMITED, containers: [{ name: 'main' }] },
+    MAIN_OOM,
+  ],
+  [
+    'a container without a limit',
+    'its node ran out of memory',
+    { containers: [{ name: 'proxy', ...LIMITED }, { name: 'main' }] },
+    MAIN_OOM,
+  ],
+])('a kill for memory in %s says that %s', async (_input, words, spec, status) => {
+  const pod = { ...stoppedPod, spec, status: { phase: 'Failed', ...status } };
+  const row = await statusOf([cronJob, failedJob, activeJob, pod], '05:10:30');
+  expect(row.cause).toContain(words);
 });
 
 test.each([

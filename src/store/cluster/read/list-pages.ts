@@ -4,7 +4,13 @@ import { TOO_LARGE } from '#core/model/observed.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
 import type { KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
-import { CORE_WARNING_EVENT, EVENT, type ResourceType, WARNING_EVENT } from '#core/object/resource.ts';
+import {
+  COMPLETED_EVENT,
+  CORE_WARNING_EVENT,
+  EVENT,
+  type ResourceType,
+  WARNING_EVENT,
+} from '#core/object/resource.ts';
 import { textAt } from '#core/object/value-at.ts';
 import type { ApiClient, Rejection } from '#store/cluster/http/client.ts';
 import type { FailureCause } from '#store/cluster/http/http.ts';
@@ -50,6 +56,7 @@ function selectorOf({ type, without, name }: PagedListRequest): string | undefin
   if (name !== undefined) return `metadata.name=${name}`;
   if (type === EVENT) return `reportingController=${FIELD_MANAGER}`;
   if (type === WARNING_EVENT || type === CORE_WARNING_EVENT) return 'type=Warning';
+  if (type === COMPLETED_EVENT) return 'reason=Completed';
   if (without === undefined) return undefined;
   return `${without.path.join('.')}!=${without.value.replace(/[\\,=]/g, '\\$&')}`;
 }

@@ -1,0 +1,51 @@
+/**
+ * Finds the successes that a CronJob's status lacks. If the CronJob controller is busy, a short time to live deletes a
+ * finished Job before the controller has seen it. Only the Job's event is left, so the run history records that.
+ */
+
+import type { Entry } from '#core/decide/settle.ts';
+import type { Json } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
+import { inferredRun, type Run } from '#core/run/phase.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { slotInJobName } from '#health/past/failed-jobs.ts';
+import { eventTime } from '#kubernetes/pods/pod-cause.ts';
+import type { HealthContext } from './health.ts';
+
+/** Events last an hour from the end of a run. The limit keeps idle ticks from looking for them. */
+const RECENT_SECONDS = 2 * 3600;
+
+/** The slots whose Jobs have vanished without an outcome since the history was stored. */
+function unexplainedSlots(
+  { schedule, runs, isLeftToOthers }: Entry,
+  context: HealthContext,
+): readonly Instant[] {
+  const { anchor, anchorFrom, recordedSuccess = 0 } = schedule;
+  const records = context.recordsOf('').filter(({ isManual }) => !isManual);
+  const running = records.filter(({ outcome }) => outcome === 'running').map(({ slot }) => slot);
+  const last = records.find((one) => one.slot <= anchor && anchor <= one.last);
+  const isNew = last === undefined && context.now - anchor <= RECENT_SECONDS;
+  // The history tries that slot again once the CronJob controller has updated the status.
+  const isOpen = isNew || (last?.outcome === 'unknown' && isLeftToOthers && !schedule.suspended);
+  const slots = anchorFrom === 'status' && isOpen ? [anchor, ...running] : running;
+  return slots.filter((slot) => slot > recordedSuccess && !runs.some((run) => run.slot === slot));
+}
+
+export function withCompletedJobs(entry: Entry, context: HealthContext): Entry {
+  const { apiVersion, metadata } = entry.schedule.object;
+  const { ttlSeconds = Infinity } = entry.schedule;
+  if (entry.kind.run.kind !== 'Job' || ttlSeconds > context.tolerance) return entry;
+  const slots = unexplainedSlots(entry, context);
+  if (slots.length === 0) return entry;
+  const namespace = metadata.namespace ?? '';
+  const events = context.evidence.completions?.(namespace) ?? [];
+  const completed = events.flatMap((event): Run | [] => {
+    const name = textMember(event['regarding'] as Json, 'name') ?? '';
+    const minute = slotInJobName(entry.schedule.object, name);
+    const slot = slots.find((one) => one - (one % 60) === minute);
+    if (slot === undefined) return [];
+    const job = { apiVersion, kind: 'Job', metadata: { name, namespace } };
+    return { ...inferredRun(job, 'succeeded'), slot, finishedAt: eventTime(event) ?? slot };
+  });
+  return { ...entry, runs: [...entry.runs, ...completed] };
+}
