@@ -40,6 +40,11 @@ function standIn({ outcome, slot, isManual, startedAt = slot, seconds, cause, lo
   };
 }
 
+/** Stands in for a failed run of which nothing but the slot is known. */
+export function deletedFailure(slot: Instant): Run {
+  return standIn({ outcome: 'failed', slot, last: slot, count: 1 });
+}
+
 /** Adds the recorded runs that were deleted or not read, and the recorded causes and logs of the others. */
 export function withRecordedRuns(live: readonly Run[], series: SeriesHistory | undefined): readonly Run[] {
   if (series === undefined) return live;

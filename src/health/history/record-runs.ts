@@ -1,8 +1,11 @@
 import { startOfRun } from '#core/decide/stuck-run.ts';
 import { maskText, newMask } from '#core/mask/mask.ts';
+import { memberAt } from '#core/object/value-at.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, instant, latestOf } from '#core/time/instant.ts';
-import { keyOfRecord, keyOfRun, slotOfRun } from './recall.ts';
+import { jobReasonIn } from '#kubernetes/pods/limit-causes.ts';
+import { namesEnd } from '#kubernetes/pods/pod-cause.ts';
+import { deletedFailure, keyOfRecord, keyOfRun, slotOfRun } from './recall.ts';
 import { hasResult, isOfRun, type RunTotals, type SlotRecord } from './records.ts';
 
 export type NoRun = Pick<SlotRecord, 'outcome' | 'cause'>;
@@ -46,6 +49,8 @@ export interface SeriesView {
   readonly deletedFailures?: () => readonly Instant[];
   /** The cause of a failure whose run is gone. */
   readonly causeOfDeleted: (slot: Instant) => string | undefined;
+  /** Adds to the cause of a failed run why its pod is gone, if it is. */
+  readonly withGonePod: (found: Explanation, run: Run) => Explanation;
 }
 
 const MAX_CAUSE = 300;
@@ -102,18 +107,33 @@ function withoutSlotOf(run: SlotRecord, one: SlotRecord, slots: Slots): readonly
   return isItsRun ? withoutSlot(one, slot, slots) : [one];
 }
 
+/** Completes the cause of a failure that is recorded for the first time. */
+function withFinalCause(record: SlotRecord, view: SeriesView): SlotRecord {
+  const isOwn = (run: Run): boolean => run.phase === 'failed' && keyOfRun(run) === keyOfRecord(record);
+  const live = view.runs.find(isOwn);
+  // The cause of a deleted run may date from before its end.
+  const lacksReason = live === undefined && jobReasonIn(record.cause) === undefined;
+  const reason = lacksReason ? jobReasonIn(view.causeOfDeleted(record.slot)) : undefined;
+  const cause = reason === undefined ? record.cause : `${reason}; ${record.cause}`;
+  const found = view.withGonePod({ ...record, cause }, live ?? deletedFailure(record.slot));
+  return { ...record, cause: storedCause(found.cause) };
+}
+
 /** Adds the record of a run. It replaces the run's earlier record, or takes its slot from one that had no run. */
 export function withRunRecord(
   records: readonly SlotRecord[],
   record: SlotRecord,
-  slots: Slots,
+  view: SeriesView,
 ): readonly SlotRecord[] {
   const isReplaced = (one: SlotRecord): boolean =>
     one.count === 1 && keyOfRecord(one) === keyOfRecord(record);
   const isKnown = records.some((one) => isReplaced(one) && isOfRun(one));
   const kept = records.filter((one) => !isReplaced(one));
-  const others = isKnown ? kept : kept.flatMap((one) => withoutSlotOf(record, one, slots));
-  return [...others, record].sort((a, b) => a.slot - b.slot);
+  const others = isKnown ? kept : kept.flatMap((one) => withoutSlotOf(record, one, view));
+  const hadFailed = records.some((one) => isReplaced(one) && one.outcome === 'failed');
+  const isNewFailure = record.outcome === 'failed' && !hadFailed;
+  const added = isNewFailure ? withFinalCause(record, view) : record;
+  return [...others, added].sort((a, b) => a.slot - b.slot);
 }
 
 /** Whether a record of several runs includes the run with this key. */
@@ -135,7 +155,9 @@ function explained(run: Run, known: SlotRecord | undefined, view: SeriesView): E
     return { cause: known.cause, logTail: found?.logTail ?? known.logTail };
   }
   const found = view.causeOf(run);
-  const earlier = known?.outcome === 'running' ? known : undefined;
+  // A ready pod has overcome whatever delayed its start.
+  const isOutdated = Boolean(memberAt(run.object.status, 'ready')) && !namesEnd(known?.cause);
+  const earlier = known?.outcome === 'running' && !isOutdated ? known : undefined;
   return { cause: storedCause(found?.cause) ?? earlier?.cause, logTail: found?.logTail ?? earlier?.logTail };
 }
 

@@ -3,18 +3,20 @@
 import type { Run } from '#core/run/phase.ts';
 import { namesDeadline, namesOnlyLimits } from '#kubernetes/pods/limit-causes.ts';
 import { type CauseAndLogs, explainRun, inspectRun } from './causes.ts';
-import type { Evidence } from './health.ts';
-import { withJobAdvice } from './job-advice.ts';
+import { withGonePod, withUnreadPods } from './gone-pod.ts';
+import type { HealthContext } from './health.ts';
 import type { RunSeries } from './run-series.ts';
 
 export function explainFailure(
   series: RunSeries,
   failed: Run,
   active: readonly Run[],
-  evidence: Evidence,
+  context: HealthContext,
 ): CauseAndLogs {
+  const { evidence } = context;
   const found = explainRun(series, failed, evidence);
-  const own = withJobAdvice(found, series.object, failed);
+  const noted = withGonePod(found, series, failed, context);
+  const own = withUnreadPods(noted, series, failed, context);
   if (found.logTail?.lines.length || !namesOnlyLimits(found.cause)) return own;
   const causes = active.flatMap((run) => inspectRun(series, run, evidence).cause ?? []);
   const live = causes.findLast(({ state }) => state !== 'lingering');

@@ -2,10 +2,12 @@ import { createdAt, startOfRun } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { formatInstant, type Instant, instant, later, latestOf } from '#core/time/instant.ts';
+import { deletedFailure } from '#health/history/recall.ts';
 import { excerpt } from '#kubernetes/pods/pod-cause.ts';
 import { judgeActiveRuns } from './active-runs.ts';
 import { type CauseAndLogs, deletedJobWarning, explainRun, latestWarning } from './causes.ts';
 import { explainFailure } from './failure-cause.ts';
+import { withGonePod } from './gone-pod.ts';
 import {
   type Diagnosis,
   type HealthContext,
@@ -115,15 +117,19 @@ function findDelayedSlot({ missed, deferral, createError }: RunSeries): Diagnosi
 }
 
 /** Explains a failure whose run no longer exists. */
-function explainAbsence({ series, active: [run], lastSuccess, context: { evidence } }: Judged): CauseAndLogs {
-  const ofRun = run && explainRun(series, run, evidence);
+function explainAbsence(judged: Judged): CauseAndLogs {
+  const { series, active, lastSuccess, context } = judged;
+  const { evidence } = context;
+  const ofRun = active[0] && explainRun(series, active[0], evidence);
   if (ofRun?.cause !== undefined) return ofRun;
-  return {
-    cause:
-      series.obstacle?.() ??
-      deletedJobWarning(series.object, evidence, lastSuccess) ??
-      latestWarning(series.object, evidence, lastSuccess),
-  };
+  const obstacle = series.obstacle?.();
+  if (obstacle !== undefined) return { cause: obstacle };
+  const ofJob = deletedJobWarning(series.object, evidence, lastSuccess);
+  const cause = ofJob ?? latestWarning(series.object, evidence, lastSuccess);
+  // Otherwise the slot may have had no run.
+  const hadRun = ofJob !== undefined || (cause === undefined && series.absence === 'failure');
+  const slot = hadRun ? series.previous(settledUpTo(judged)) : undefined;
+  return slot === undefined ? { cause } : withGonePod({ cause }, series, deletedFailure(slot), context);
 }
 
 function explainLostSlot(judged: Judged, slot: Instant): CauseAndLogs {
@@ -162,7 +168,7 @@ function findFailure(judged: Judged): Diagnosis | undefined {
     return undefined;
   const message = `the last ${count > 1 ? `${count} runs` : 'run'} failed`;
   if (last?.failed === undefined) return { reason: 'RunFailed', message, ...explainAbsence(judged) };
-  const cause = explainFailure(series, last.failed, judged.active, context.evidence);
+  const cause = explainFailure(series, last.failed, judged.active, context);
   return { reason: 'RunFailed', message, ...cause };
 }
 

@@ -11,6 +11,7 @@ import type { NoRun, SeriesView } from '#health/history/record-runs.ts';
 import type { SlotRecord } from '#health/history/records.ts';
 import { judgeActiveRuns } from './active-runs.ts';
 import { type CauseAndLogs, deletedJobWarning, explainRun } from './causes.ts';
+import { withGonePod } from './gone-pod.ts';
 import {
   type Diagnosis,
   type HealthContext,
@@ -229,6 +230,7 @@ export function viewOf(series: RunSeries, assessed: Assessed): SeriesView {
     },
     causeOf: (run) =>
       run.phase === 'failed' ? explainRun(series, run, evidence) : explainActiveRun(series, run, context),
+    withGonePod: (found, run) => withGonePod(found, series, run, context),
     readsLogs: evidence.logTail !== undefined,
     deletedFailures: () => (isUnhealthyReason(diagnosis) ? deletedFailureSlots(series, context) : []),
     causeOfDeleted: (slot) =>

@@ -167,6 +167,7 @@ export function simulatedCluster(schedules: readonly KubeObject[], options: Clus
 
   return {
     store,
+    opened,
     runs,
     reads,
     pushed,

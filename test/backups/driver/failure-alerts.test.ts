@@ -67,3 +67,8 @@ test.each([
     }
   },
 );
+
+test("after a drain, status says that the backup's pod was removed", async () => {
+  const site = await failBackup(RETRIES, []);
+  expect((await site.health()).cause).toMatch(/backoff limit; its pod is gone: .*removed from its node/);
+});

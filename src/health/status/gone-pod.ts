@@ -1,0 +1,203 @@
+/**
+ * Says why the pod of a failed run is gone, and how to keep the next one. The run history stores that note with the
+ * cause, because the Job and the settings may be different by the time of a reminder.
+ */
+
+import { startOfRun } from '#core/decide/stuck-run.ts';
+import type { Json } from '#core/object/object.ts';
+import { memberAt, textMember, valueAt } from '#core/object/value-at.ts';
+import type { Run } from '#core/run/phase.ts';
+import { shell } from '#core/text/shell-quote.ts';
+import {
+  DEADLINE_NOTE,
+  GONE_NOTE,
+  jobReasonIn,
+  namesOnlyLimits,
+  withoutNote,
+} from '#kubernetes/pods/limit-causes.ts';
+import { namesExit } from '#kubernetes/pods/pod-cause.ts';
+import { type CauseAndLogs, podsOfRun } from './causes.ts';
+import type { HealthContext } from './health.ts';
+import { restartsInPlace } from './retry.ts';
+import type { RunSeries } from './run-series.ts';
+
+interface Failure {
+  readonly series: RunSeries;
+  readonly run: Run;
+  /** The Job controller's reason. Without one, the Job may have been deleted before it ended. */
+  readonly reason: string | undefined;
+  readonly context: HealthContext;
+}
+
+/** A setting that deletes the pod, this many seconds after the failure. */
+interface Deleter {
+  readonly setting: string;
+  readonly fix: string;
+  readonly seconds: number;
+}
+
+const ON_FAILURE: Deleter = {
+  setting: 'restartPolicy: OnFailure',
+  fix: 'set restartPolicy: Never',
+  seconds: 0,
+};
+const NO_HISTORY: Deleter = {
+  setting: 'failedJobsHistoryLimit: 0',
+  fix: 'raise failedJobsHistoryLimit',
+  seconds: 0,
+};
+
+/** The events that say who has deleted a pod are no warnings, and a drain leaves none. */
+const REMOVED = 'it was deleted or removed from its node, as in a drain, a preemption or a scale-down';
+const CHECK_NODES = 'check what happened to the nodes';
+const REPLACED =
+  'concurrencyPolicy: Replace deletes a run that lasts until the next slot; to let it finish, set Forbid';
+
+/** An exit with a reason or a message, or the stop of the pod by Kubernetes. */
+const ERROR = /exited with \d+( \(|[^;:]*: )|the pod was stopped|\b(Evicted|Preempting): /;
+/** A pod that cannot start does not fail its Job, so such a problem had passed. Only these parts of a cause count. */
+const AFTER_START =
+  /container \S+ exited with \d+|(a deleted pod reported )?NodeNotReady[^;]*|(Container|Pod) [^;]* FailJob rule/g;
+/** The cause that the run history gives to a run of which it knows nothing. */
+const ONLY_DELETED = /^the run was deleted/;
+const DISRUPTION = /EvictionByEvictionAPI|PreemptionByScheduler|DeletionBy\w+|Evicted: The node was low/;
+
+/** The Job's own setting, or its template's once the Job is gone. */
+function jobSetting({ series, run }: Failure, name: string): Json | undefined {
+  if (run.object.kind === 'Job') return memberAt(run.object.spec, name);
+  return valueAt(series.object.spec, ['jobTemplate', 'spec', name]);
+}
+
+/** If ticks saw the Job run and nothing shows that it failed, only a short time to live can have hidden its end. */
+function hasExpired({ series, run, reason, context }: Failure, ttl: number): boolean {
+  if (run.finishedAt !== undefined) return run.finishedAt + ttl <= context.now;
+  const wasSeen = context.recordsOf(series.name).some((one) => one.slot === run.slot && one.startedAt);
+  if (wasSeen && reason === undefined && ttl > context.tolerance) return false;
+  return (startOfRun(run) ?? 0) + ttl <= context.now;
+}
+
+/** The settings that have deleted the Job by now. A Job that is still listed may be on its way out. */
+function jobDeleters(failure: Failure): readonly Deleter[] {
+  const { spec } = failure.series.object;
+  const found = memberAt(spec, 'failedJobsHistoryLimit') === 0 ? [NO_HISTORY] : [];
+  const ttl = jobSetting(failure, 'ttlSecondsAfterFinished');
+  if (typeof ttl !== 'number' || !hasExpired(failure, ttl)) return found;
+  const setting = `ttlSecondsAfterFinished: ${ttl}`;
+  return [...found, { setting, fix: 'raise ttlSecondsAfterFinished', seconds: ttl }];
+}
+
+/** Names the settings that delete the pod first. */
+function bySettings(failure: Failure): string | undefined {
+  const { series, reason } = failure;
+  const ofJob = jobDeleters(failure);
+  const mayHaveRestarted = reason === undefined ? ofJob.length > 0 : reason === 'BackoffLimitExceeded';
+  const deletesPod = mayHaveRestarted && restartsInPlace(series.object);
+  const all = deletesPod ? [ON_FAILURE, ...ofJob] : ofJob;
+  const first = all.filter(({ seconds }) => all.every((other) => seconds <= other.seconds));
+  if (first.length === 0) return undefined;
+  const settings = first.map(({ setting }) => setting).join(' and ');
+  const fixes = first.map(({ fix }) => fix).join(' and ');
+  return `${settings} ${first.length > 1 ? 'delete' : 'deletes'} failed pods with their logs; to keep them, ${fixes}`;
+}
+
+function wasReplaced({ series, run, reason }: Failure): boolean {
+  const hasSuccessor = (series.handled ?? 0) > (run.slot ?? Infinity);
+  const isUnfinished = run.object.kind !== 'Job' && reason === undefined && run.finishedAt === undefined;
+  return series.replaces === true && hasSuccessor && isUnfinished;
+}
+
+function retryAdvice(failure: Failure): string | undefined {
+  const allowsNoRetry =
+    failure.reason === 'BackoffLimitExceeded' && jobSetting(failure, 'backoffLimit') === 0;
+  return allowsNoRetry ? 'to retry such a pod, raise backoffLimit from 0' : undefined;
+}
+
+/** Only a list from the cluster shows that a run has no failed pod. */
+function hasLostPod({ series, run, reason, context }: Failure): boolean {
+  if (run.recorded?.isGone || context.isExcerpt || reason === undefined) return false;
+  const pods = podsOfRun(series, run, context.evidence);
+  return pods?.every(({ status }) => textMember(status, 'phase') === 'Succeeded') ?? false;
+}
+
+function whyGone(failure: Failure, cause: string): string | undefined {
+  if (wasReplaced(failure)) return REPLACED;
+  const settings = bySettings(failure);
+  if (settings !== undefined || !hasLostPod(failure)) return settings;
+  // The pod may have been removed long after its own failure.
+  if (namesExit(cause)) return `${REMOVED}; the chart's value health.podLogs keeps the end of a log`;
+  return `${REMOVED}; ${retryAdvice(failure) ?? CHECK_NODES}`;
+}
+
+function joined(...parts: readonly (string | undefined)[]): string {
+  return parts.filter(Boolean).join('; ');
+}
+
+/** The deadline includes the time in which the pod could not start. More time does not help such a pod. */
+function withDeadline(found: CauseAndLogs, failure: Failure): CauseAndLogs {
+  const deadline = jobSetting(failure, 'activeDeadlineSeconds');
+  if (typeof deadline !== 'number' || found.logs !== undefined) return found;
+  const note = `${DEADLINE_NOTE}${deadline}, and deletes the pod with its log`;
+  const advice = namesOnlyLimits(found.cause) ? 'raise it if the run needs longer' : undefined;
+  return { ...found, cause: joined(found.cause, note, advice) };
+}
+
+/** Whether the cause has an error, or a log that can still be read. */
+function isExplained({ cause = '', logs, logTail }: CauseAndLogs, failure: Failure): boolean {
+  if (ERROR.test(cause) || logTail?.lines.length) return true;
+  // Without a sign that the Job has failed, its pod may never have started.
+  const isBare = ONLY_DELETED.test(cause) || namesOnlyLimits(cause) || namesExit(cause);
+  if (failure.reason === undefined && !isBare) return true;
+  // A tick can still see the pod of a Job that is being deleted.
+  return logs !== undefined && !failure.run.terminating && !jobDeleters(failure).includes(NO_HISTORY);
+}
+
+function ofCronJob(found: CauseAndLogs, failure: Failure): CauseAndLogs {
+  const { cause = '', logTail } = found;
+  if (failure.reason === 'DeadlineExceeded') return withDeadline(found, failure);
+  const retry = DISRUPTION.test(cause) ? retryAdvice(failure) : undefined;
+  if (retry !== undefined && !cause.endsWith(retry))
+    return { ...found, cause: joined(cause.replace(/\.$/, ''), retry) };
+  const why = isExplained(found, failure) ? undefined : whyGone(failure, cause);
+  if (why === undefined) return found;
+  const known = cause.match(AFTER_START) ?? [];
+  return { cause: joined(failure.reason, ...known, GONE_NOTE + why), logTail };
+}
+
+/** The settings of the Jobs that a driver or an operator creates are not known here. */
+function ofOtherKind(found: CauseAndLogs, failure: Failure): CauseAndLogs {
+  const isBare = failure.reason === 'BackoffLimitExceeded' && namesOnlyLimits(found.cause);
+  if (!isBare || !hasLostPod(failure)) return found;
+  return { ...found, cause: joined(found.cause, GONE_NOTE + REMOVED, CHECK_NODES) };
+}
+
+/** Adds the note to the cause of a failed run, unless the error or the pod's log is still there. */
+export function withGonePod(
+  found: CauseAndLogs,
+  series: RunSeries,
+  run: Run,
+  context: HealthContext,
+): CauseAndLogs {
+  const { cause = '' } = found;
+  if (withoutNote(cause) !== cause) return found;
+  const failure = { series, run, reason: jobReasonIn(cause), context };
+  const hasTemplate = memberAt(series.object.spec, 'jobTemplate') !== undefined;
+  return hasTemplate ? ofCronJob(found, failure) : ofOtherKind(found, failure);
+}
+
+/** Gives a command to a reader who may have the permission that Minutehand lacks. The history does not store this. */
+export function withUnreadPods(
+  found: CauseAndLogs,
+  series: RunSeries,
+  run: Run,
+  { evidence }: HealthContext,
+): CauseAndLogs {
+  const { cause = '', logs } = found;
+  const { kind, metadata } = run.object;
+  if (kind !== 'Job' || logs !== undefined || withoutNote(cause) !== cause) return found;
+  if (podsOfRun(series, run, evidence) !== undefined) return found;
+  return {
+    ...found,
+    cause: joined(cause, 'its pods could not be read'),
+    logs: shell`kubectl logs -n ${metadata.namespace ?? 'default'} job/${metadata.name} --all-containers`,
+  };
+}
