@@ -8,6 +8,7 @@ const LIFETIME_MS = 15_000;
 interface Place {
   now: number;
   text: string | undefined;
+  gaps?: AcquiredLease['gaps'];
   holder: string | undefined;
   since: number;
   renewed: number;
@@ -23,14 +24,16 @@ function recordedIn({ text }: Place): LastCompletedTick {
 function tenureIn(place: Place, holder: string): AcquiredLease {
   return {
     recorded: recordedIn(place),
+    gaps: place.gaps,
     isLost: () => place.holder !== holder || place.now - place.renewed >= LIFETIME_MS,
     renewIfDue: async () => {
       if (place.holder === holder) place.renewed = place.now;
     },
-    release: async (completed) => {
+    release: async (completed, gaps = place.gaps) => {
       if (place.holder !== holder)
         return { ok: false, message: `it was taken over by ${lockHolderText(place.holder ?? 'nobody')}` };
       place.holder = undefined;
+      place.gaps = gaps;
       if (completed !== undefined) place.text = formatInstant(completed);
       return { ok: true };
     },

@@ -43,6 +43,19 @@ export function describeLeaseContract(name: string, make: () => Promise<LeaseFix
       expect((await take(TWO)).recorded).toEqual({ state: 'at', at: AT });
     });
 
+    test('keeps the gaps until a completed tick replaces them', async () => {
+      const gaps = [
+        { from: AT - 9000, to: AT - 5400 },
+        { from: AT - 3670, to: AT - 10 },
+      ];
+      await (await take(ONE)).release(AT, gaps);
+      await (await take(ONE)).release(undefined);
+      const later = await take(TWO);
+      expect(later.gaps).toEqual(gaps);
+      await later.release(AT, []);
+      expect((await take(ONE)).gaps).toEqual([]);
+    });
+
     test('keeps the last completed time if a tick does not complete', async () => {
       await (await take(ONE)).release(AT);
       expect(await (await take(ONE)).release(undefined)).toEqual({ ok: true });

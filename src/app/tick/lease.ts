@@ -1,7 +1,7 @@
 import type { LeaseName } from '#app/config/parsers.ts';
 import type { Session } from '#app/load/session.ts';
 import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
-import { type Lag, lagOf } from '#core/model/lag.ts';
+import { type Lag, lagOf, withGaps } from '#core/model/lag.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import { formatDuration } from '#core/time/duration.ts';
@@ -74,11 +74,14 @@ async function acquire({ take, description }: LeaseLock, lease: LeaseName): Prom
 }
 
 function readLag(
-  { recorded }: AcquiredLease,
+  { recorded, gaps = [] }: AcquiredLease,
   { description }: LeaseLock,
   { now, notices }: Session,
 ): Lag | undefined {
-  if (recorded.state !== 'unreadable') return lagOf(recorded.state === 'at' ? recorded.at : undefined, now);
+  if (recorded.state !== 'unreadable') {
+    const lag = lagOf(recorded.state === 'at' ? recorded.at : undefined, now);
+    return withGaps(lag, gaps, now);
+  }
   const message = `${description} records the last completed tick as ${recorded.text}, which is not a valid time: the lag is unknown`;
   notices.push(notice(message, 'warning'));
   return undefined;
@@ -125,8 +128,9 @@ async function withOneLease<R extends Completed>(
   const onRead = (): void => assertClockIsNotAhead(session);
   const watermark = store.openLease({ ...name, holder: await ports.holder(), onRead });
   const held = await acquire(watermark, name);
+  const lag = coversAll ? readLag(held, watermark, session) : undefined;
   const release = async (isCompleted: boolean): Promise<boolean> => {
-    const released = await held.release(isCompleted ? now : undefined);
+    const released = await (isCompleted ? held.release(now, lag?.gaps) : held.release(undefined));
     const lost = isCompleted ? `; the tick at ${formatInstant(now)} was not recorded as completed` : '';
     if (!released.ok)
       notices.push(
@@ -134,7 +138,6 @@ async function withOneLease<R extends Completed>(
       );
     return released.ok;
   };
-  const lag = coversAll ? readLag(held, watermark, session) : undefined;
   const result = await use({ ...held, lag }).catch(async (error: unknown) => {
     await release(false);
     throw error;

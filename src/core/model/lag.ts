@@ -1,4 +1,5 @@
 import { type Instant, instant } from '#core/time/instant.ts';
+import { type Gap, withLatestGap } from './gap.ts';
 
 /** A range of minutes, identified by their start times. */
 export interface MinuteRange {
@@ -16,6 +17,8 @@ export interface Lag {
   readonly missed?: MinuteRange;
   /** Above 0 if the clock is earlier than `lastCompleted`. */
   readonly secondsBack: number;
+  /** The recent long gaps, including one that this tick ends. Oldest first. */
+  readonly gaps?: readonly Gap[];
 }
 
 const MINUTE = 60;
@@ -33,4 +36,10 @@ export function lagOf(lastCompleted: Instant | undefined, now: Instant): Lag {
   if (missedMinutes === 0) return { lastCompleted, missedMinutes, secondsBack };
   const missed = { first: instant(first * MINUTE), last: instant(last * MINUTE) };
   return { lastCompleted, missedMinutes, missed, secondsBack };
+}
+
+/** @param stored the long gaps that earlier ticks have recorded */
+export function withGaps(lag: Lag, stored: readonly Gap[], now: Instant): Lag {
+  const latest = lag.missed && { from: lag.missed.first, to: instant(lag.missed.last + MINUTE) };
+  return { ...lag, gaps: withLatestGap(stored, latest, now) };
 }

@@ -21,6 +21,8 @@ export const AFTER_ANNOTATION = 'minutehand.dev/after';
 export const DST_ANNOTATION = 'minutehand.dev/dst';
 export const ACKNOWLEDGE_ANNOTATION = 'minutehand.dev/acknowledge';
 export const LAST_COMPLETED_ANNOTATION = 'minutehand.dev/last-completed';
+/** The recent gaps of an hour or more in the ticks, on their Lease. */
+export const GAPS_ANNOTATION = 'minutehand.dev/gaps';
 /** How long a run of the schedule may take before it counts as stuck. */
 export const MAX_DURATION_ANNOTATION = 'minutehand.dev/max-duration';
 /** Overrides the sinks' `alertAfter` for one schedule. */

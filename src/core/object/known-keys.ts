@@ -80,6 +80,7 @@ export const KNOWN_ANNOTATIONS: readonly string[] = [
   'max-backup-gap',
   // The Lease, state files and repository builds
   'last-completed',
+  'gaps',
   'notifications',
   'history',
   'origin',

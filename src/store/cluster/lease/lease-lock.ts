@@ -1,4 +1,5 @@
 import { preconditionOf } from '#core/model/change.ts';
+import { gapAnnotations, gapsIn } from '#core/model/gap-annotation.ts';
 import { LAST_COMPLETED_ANNOTATION } from '#core/object/annotations.ts';
 import { keyText } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
@@ -112,17 +113,22 @@ function holdLease(request: LeaseRequest, taken: KubeObject): AcquiredLease {
 
   return {
     recorded: lastCompletedTickIn(taken),
+    gaps: gapsIn(taken),
     isLost: () => lost !== undefined || clock() - renewed >= LEASE_SECONDS * 1000,
     renewIfDue: () => {
       writing = writing.then(() => (clock() - renewed < RENEW_MS ? undefined : renew()));
       return writing;
     },
-    release: async (completed) => {
+    release: async (completed, gaps) => {
       ended = true;
       end();
       await writing;
       if (lost !== undefined) return { ok: false, message: lost };
-      const record = completed === undefined ? {} : { [LAST_COMPLETED_ANNOTATION]: formatInstant(completed) };
+      // One write has both, so a tick that is killed later cannot lose the gap that it has ended.
+      const record = {
+        ...(completed !== undefined && { [LAST_COMPLETED_ANNOTATION]: formatInstant(completed) }),
+        ...(gaps && gapAnnotations(lease, gaps)),
+      };
       const result = await write(
         () => [...annotating(lease, record), { op: 'remove', path: '/spec/holderIdentity' }],
         (live) => !holdsLease(live, holder),

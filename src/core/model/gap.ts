@@ -1,0 +1,63 @@
+/** Long gaps in the ticks, and which of them are the routine stops of a cluster that sleeps at night or at weekends. */
+
+import type { Instant } from '#core/time/instant.ts';
+
+/** The minutes from `from` up to, but not including, `to` had no completed tick. */
+export interface Gap {
+  readonly from: Instant;
+  readonly to: Instant;
+}
+
+const HOUR = 3600;
+const DAY = 86_400;
+/** A weekend's stop repeats after seven days. */
+const REPEAT_SECONDS = 8 * DAY;
+const SAME_TIME_SECONDS = 2 * HOUR;
+/** The weekly summary looks back eight days, and compares those gaps with earlier ones. */
+const KEEP_SECONDS = 2 * REPEAT_SECONDS;
+const MAX_GAPS = 100;
+
+export function secondsOf({ from, to }: Gap): number {
+  return to - from;
+}
+
+/** Adds the gap that this tick ends if it is long, and drops those that are old or in the future. Oldest first. */
+export function withLatestGap(stored: readonly Gap[], latest: Gap | undefined, now: Instant): Gap[] {
+  const kept = stored.filter(({ to }) => to <= now && now - to <= KEEP_SECONDS);
+  if (latest === undefined || secondsOf(latest) < HOUR) return kept;
+  return [...kept, latest].slice(-MAX_GAPS);
+}
+
+/** Whether `other` ended at about the same time of day, and was at least half as long. */
+function resembles(other: Gap, gap: Gap): boolean {
+  const distance = Math.abs(other.to - gap.to);
+  const days = Math.round(distance / DAY);
+  const isSameTime = Math.abs(distance - days * DAY) <= SAME_TIME_SECONDS;
+  return isSameTime && distance <= REPEAT_SECONDS && 2 * secondsOf(other) >= secondsOf(gap);
+}
+
+/** Whether the gap repeats an earlier one. */
+export function isRepetition(gap: Gap, all: readonly Gap[]): boolean {
+  return all.some((other) => other.to < gap.to && resembles(other, gap));
+}
+
+/**
+ * In hindsight, the first stop of a series is routine too. One later gap can be chance, unless it came exactly a week
+ * later.
+ */
+export function isRoutine(gap: Gap, all: readonly Gap[]): boolean {
+  const repetitions = all.filter((other) => other.to > gap.to && resembles(other, gap));
+  const isWeekly = repetitions.some(({ to }) => Math.round((to - gap.to) / DAY) === 7);
+  return isRepetition(gap, all) || repetitions.length >= 2 || isWeekly;
+}
+
+/** Joins the gaps that overlap, such as those of several shards. Oldest first. */
+export function joinGaps(gaps: readonly Gap[]): readonly Gap[] {
+  const joined: Gap[] = [];
+  for (const gap of gaps.toSorted((a, b) => a.from - b.from)) {
+    const before = joined.at(-1);
+    if (before === undefined || before.to < gap.from) joined.push(gap);
+    else if (before.to < gap.to) joined[joined.length - 1] = { from: before.from, to: gap.to };
+  }
+  return joined;
+}
