@@ -11,12 +11,14 @@ import { scheduleOnlyTickOptions } from '#app/query/find-schedule.ts';
 import { readHealth } from '#app/query/read-health.ts';
 import { decidedEntries, decidedEntry } from '#core/forecast/entries.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
+import type { MinuteRange } from '#core/model/lag.ts';
 import { incompleteReason, objectsOf, typeId } from '#core/model/observed.ts';
 import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { isFinished } from '#core/run/phase.ts';
 import { plural } from '#core/text/plural.ts';
+import { instant } from '#core/time/instant.ts';
 import { keyOfId } from '#health/notify/alerts.ts';
 import type { ScheduleHealth } from '#health/status/health.ts';
 import type { AppliedVerdict } from '#health/status/series-view.ts';
@@ -40,6 +42,8 @@ type AfterRequest = Pick<
 
 /** Time reserved for sending notifications and storing the history, up to half of `budgets.healthTime`. */
 const RESERVED_MS = 4000;
+/** The history records a slot at most ten minutes late. */
+const AFTER_GAP_SECONDS = 660;
 
 const OUT_OF_TIME: Diagnostic = {
   code: 'BudgetExhausted',
@@ -183,16 +187,25 @@ function finishedRunsOf({ reconciliation }: TickResult): AfterTick['finishedRuns
   );
 }
 
-function appliedVerdicts({ outcome, reconciliation, lag }: TickResult): ReadonlyMap<string, AppliedVerdict> {
+/** The slots of a long gap may be too many or too recent for the tick that ends it, so the next ticks explain them too. */
+function minutesWithoutTicks({ lag, reconciliation }: TickResult): MinuteRange | undefined {
+  const gap = lag?.gaps?.at(-1);
+  const isRecent = gap !== undefined && reconciliation.changeSet.now - gap.to <= AFTER_GAP_SECONDS;
+  return isRecent ? { first: gap.from, last: instant(gap.to - 60) } : lag?.missed;
+}
+
+function appliedVerdicts(result: TickResult): ReadonlyMap<string, AppliedVerdict> {
+  const { outcome, reconciliation } = result;
+  const withoutTicks = minutesWithoutTicks(result);
   const written = outcome.report.schedules.map(({ schedule: { key }, verdict }) => ({ key, verdict }));
   // An outage also explains the slots of a schedule for which the tick writes nothing, such as a paused one.
-  const verdicts = lag?.missed
+  const verdicts = withoutTicks
     ? [...reconciliation.changeSet.schedules, ...written]
     : written.filter(({ verdict }) => verdict.slot !== undefined);
   return new Map(
     verdicts.map(({ key, verdict }) => {
       const started = decidedEntry(reconciliation, key)?.runs.map(({ slot }) => slot) ?? [];
-      return [keyId(key), { ...verdict, started, withoutTicks: lag?.missed }];
+      return [keyId(key), { ...verdict, started, withoutTicks }];
     }),
   );
 }

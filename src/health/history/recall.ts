@@ -2,7 +2,7 @@ import { startOfRun } from '#core/decide/stuck-run.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { inferredRun, isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import { hasResult, RECENT_RECORDS, type SeriesHistory, type SlotRecord } from './records.ts';
+import { hasResult, RECENT_RECORDS, type SeriesHistory, type SlotRecord, wasStuck } from './records.ts';
 
 const GONE: KubeObject = { apiVersion: '', kind: 'run', metadata: { name: '' } };
 
@@ -26,7 +26,8 @@ export function keyOfRun(run: Run): number {
   return keyOfRecord({ isManual: isManual(run), slot: slotOfRun(run) ?? instant(0) });
 }
 
-function standIn({ outcome, slot, isManual, startedAt = slot, seconds, cause, logTail }: SlotRecord): Run {
+function standIn(record: SlotRecord): Run {
+  const { outcome, slot, isManual, startedAt = slot, seconds, cause, logTail } = record;
   const finishedAt: Instant | undefined = seconds === undefined ? undefined : instant(startedAt + seconds);
   return {
     ...inferredRun(GONE, outcome === 'failed' ? 'failed' : 'succeeded'),
@@ -34,7 +35,7 @@ function standIn({ outcome, slot, isManual, startedAt = slot, seconds, cause, lo
     startedAt,
     recorded: { cause, isGone: true },
     recordedLog: logTail,
-    warning: outcome === 'failed' ? undefined : cause,
+    warning: outcome === 'failed' || wasStuck(record) ? undefined : cause,
     ...(!isManual && { slot }),
     ...(finishedAt && { finishedAt }),
   };

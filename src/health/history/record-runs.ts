@@ -43,6 +43,8 @@ export interface SeriesView {
   readonly whyNoRun: (slot: Instant, records: readonly SlotRecord[]) => NoRun | undefined;
   /** The cause of a failed run, or of the active runs' lack of progress. */
   readonly causeOf: (run: Run) => Explanation | undefined;
+  /** The problem of an active run that counts as stuck. */
+  readonly stuckRun?: () => Explanation | undefined;
   /** `causeOf` may return a log that the history lacks. */
   readonly readsLogs?: boolean;
   /** The slots since the last success whose runs have failed and are gone, newest first. */

@@ -3,6 +3,7 @@ import { compacted } from './compact.ts';
 import { keyOfRecord } from './recall.ts';
 import { recordRuns, runsByKey, type SeriesView, storedCause, withRunRecord } from './record-runs.ts';
 import { hasResult, isOfRun, RECENT_RECORDS, type SeriesHistory, type SlotRecord } from './records.ts';
+import { withStuckRuns } from './stuck-runs.ts';
 
 /** The most slots that one tick records one by one. */
 const MAX_SLOTS = 1500;
@@ -198,7 +199,7 @@ export function recordSlots(stored: SeriesHistory | undefined, view: SeriesView)
   const { records, through, next } = recordIdleSlots(withRuns, view);
   return compacted({
     ...before,
-    records: recordDeletedRuns(before, records, view),
+    records: withStuckRuns(before.records, recordDeletedRuns(before, records, view), view),
     through,
     next,
     success: latestOf([before.success, view.success]),

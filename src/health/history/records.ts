@@ -18,7 +18,7 @@ export interface SlotRecord {
   readonly startedAt?: Instant | undefined;
   /** The longest duration. */
   readonly seconds?: number | undefined;
-  /** The reason for the outcome, or the warning of a success. It is masked, untrusted text. */
+  /** The reason for the outcome, or the warning or long delay of a success. It is masked, untrusted text. */
   readonly cause?: string | undefined;
   /** The end of the failed container's log. Records are alike even if it differs. */
   readonly logTail?: LogTail | undefined;
@@ -99,6 +99,15 @@ export function hasResult({ outcome }: SlotRecord): boolean {
 /** Whether the record is of a run, and not of slots for which none was seen. */
 export function isOfRun(record: SlotRecord): boolean {
   return hasResult(record) || record.startedAt !== undefined;
+}
+
+/** Stored causes that rules look for. The last two are followed by the run's problem, if that is known. */
+export const WAS_BUSY = 'an earlier run was still active';
+export const BEHIND_STUCK_RUN = 'an earlier run was stuck';
+export const WAS_STUCK = 'its run was stuck';
+
+export function wasStuck({ cause }: SlotRecord): boolean {
+  return cause?.startsWith(WAS_STUCK) === true;
 }
 
 /** Unless the history is current, the message says what health was judged by instead. */

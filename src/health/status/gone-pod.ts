@@ -4,7 +4,7 @@
  */
 
 import { startOfRun } from '#core/decide/stuck-run.ts';
-import type { Json } from '#core/object/object.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
 import { memberAt, textMember, valueAt } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import { shell } from '#core/text/shell-quote.ts';
@@ -184,6 +184,10 @@ export function withGonePod(
   return hasTemplate ? ofCronJob(found, failure) : ofOtherKind(found, failure);
 }
 
+export function jobLogsCommand({ metadata }: KubeObject): string {
+  return shell`kubectl logs -n ${metadata.namespace ?? 'default'} job/${metadata.name} --all-containers`;
+}
+
 /** Gives a command to a reader who may have the permission that Minutehand lacks. The history does not store this. */
 export function withUnreadPods(
   found: CauseAndLogs,
@@ -192,12 +196,11 @@ export function withUnreadPods(
   { evidence }: HealthContext,
 ): CauseAndLogs {
   const { cause = '', logs } = found;
-  const { kind, metadata } = run.object;
-  if (kind !== 'Job' || logs !== undefined || withoutNote(cause) !== cause) return found;
+  if (run.object.kind !== 'Job' || logs !== undefined || withoutNote(cause) !== cause) return found;
   if (podsOfRun(series, run, evidence) !== undefined) return found;
   return {
     ...found,
     cause: joined(cause, 'its pods could not be read'),
-    logs: shell`kubectl logs -n ${metadata.namespace ?? 'default'} job/${metadata.name} --all-containers`,
+    logs: jobLogsCommand(run.object),
   };
 }

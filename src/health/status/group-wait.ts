@@ -14,6 +14,7 @@ import { latestWarning } from './causes.ts';
 import { busyPeriod, type Turn } from './group-turns.ts';
 import {
   type Diagnosis,
+  FOR_TOO_LONG,
   type HealthContext,
   MAX_HOLD_SECONDS,
   type RunFacts,
@@ -81,7 +82,9 @@ function lostTurn(facts: MemberFacts, slot: Instant): string | undefined {
     member.metadata.uid === series.object.metadata.uid && from >= slot;
   const first = turnsAhead(facts, slot, slot).findLast((turn) => !isOwnLater(turn));
   if (first === undefined || hasHadTurn(facts, slot)) return undefined;
-  return `${kindAndName(first.member)} ${HAD_GROUP} ${group.name}`;
+  const cause = `${kindAndName(first.member)} ${HAD_GROUP} ${group.name}`;
+  const isTooLong = Math.min(first.until, context.now) - first.from > allowedSeconds([first]);
+  return isTooLong ? `${cause} ${FOR_TOO_LONG}` : cause;
 }
 
 /** One turn lasted from the slot's first tick to its last. */

@@ -8,7 +8,7 @@ import type { Verdict } from '#core/model/verdict.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { NoRun, SeriesView } from '#health/history/record-runs.ts';
-import type { SlotRecord } from '#health/history/records.ts';
+import { type SlotRecord, WAS_BUSY } from '#health/history/records.ts';
 import { judgeActiveRuns } from './active-runs.ts';
 import { type CauseAndLogs, deletedJobWarning, explainRun } from './causes.ts';
 import { withGonePod } from './gone-pod.ts';
@@ -28,7 +28,7 @@ import { deletedFailureSlots } from './streak.ts';
 /** What a tick did with a schedule, and the slots of the runs that it found before it deleted any. */
 export interface AppliedVerdict extends Verdict {
   readonly started: readonly (Instant | undefined)[];
-  /** The minutes before this tick in which none ran. */
+  /** The minutes shortly before this tick in which none ran. */
   readonly withoutTicks?: { readonly first: Instant; readonly last: Instant } | undefined;
 }
 
@@ -43,7 +43,7 @@ export interface Assessed {
 }
 
 const SUSPENDED: NoRun = { outcome: 'skipped', cause: WAS_SUSPENDED };
-const BUSY: NoRun = { outcome: 'skipped', cause: 'an earlier run was still active' };
+const BUSY: NoRun = { outcome: 'skipped', cause: WAS_BUSY };
 const STOPPED: NoRun = { outcome: 'missed', cause: TICKS_STOPPED };
 
 function isInOutage(slot: Instant, verdict: AppliedVerdict | undefined): boolean {
@@ -85,12 +85,16 @@ function lasted(records: readonly SlotRecord[], slot: Instant, end: number): boo
   return records.some(({ startedAt = slot, seconds = 0 }) => startedAt < slot && startedAt + seconds >= end);
 }
 
+/** Whether a run that began before the slot is still unfinished. */
+function isActiveAt({ runs }: RunSeries, slot: Instant): boolean {
+  return runs.some((run) => !isFinished(run) && (startOfRun(run) ?? slot) < slot);
+}
+
 /** Whether an earlier run was active at the slot, and may have kept it from starting. */
-function isHeld({ runs }: RunSeries, entry: AnyEntry, slot: Instant, records: readonly SlotRecord[]) {
+function isHeld(series: RunSeries, entry: AnyEntry, slot: Instant, records: readonly SlotRecord[]) {
   if (entry.decision !== undefined && !forbidsOverlap(entry)) return false;
-  const isActive = runs.some((run) => !isFinished(run) && (startOfRun(run) ?? slot) < slot);
   // Durations are whole seconds, so a run that lasted beyond the slot lasted a second longer.
-  return isActive || lasted(records, slot, slot + 1);
+  return isActiveAt(series, slot) || lasted(records, slot, slot + 1);
 }
 
 /** Finds a run under Forbid that lasted until the following slot. After a shorter one, a late run may have gone unseen. */
@@ -197,6 +201,36 @@ function byDefault(
   return entry.schedule.suspended ? SUSPENDED : { outcome: 'missed', cause: NOT_STARTED };
 }
 
+/** A shorter gap in the ticks is no sign that other pods could not run either. */
+const CLUSTER_OUTAGE_SECONDS = 900;
+
+/**
+ * Finds the slots that an outage of the whole cluster has cost: those behind a run that lasted until ticks resumed, and
+ * those for which another controller has provably created no run.
+ */
+function byOutage(
+  series: RunSeries,
+  { entry, applied }: Assessed,
+  slot: Instant,
+  records: readonly SlotRecord[],
+  found: NoRun | undefined,
+): NoRun | undefined {
+  const outage = applied?.withoutTicks;
+  if (!outage || outage.last - outage.first < CLUSTER_OUTAGE_SECONDS || !isInOutage(slot, applied))
+    return found;
+  if (found === BUSY) return isActiveAt(series, slot) || lasted(records, slot, outage.last) ? STOPPED : BUSY;
+  if (found !== undefined || entry.decision === undefined) return found;
+  const success = series.recordedSuccess ?? 0;
+  const mayHaveSucceeded = success >= slot && success < (series.next(slot) ?? Infinity);
+  const isPassed = slot < (series.handled ?? 0) && !mayHaveSucceeded;
+  return isPassed && wouldKeepRun(entry, slot, records) ? STOPPED : undefined;
+}
+
+function findStuckRun(series: RunSeries, context: HealthContext): CauseAndLogs | undefined {
+  const found = judgeActiveRuns(series, outcomesOf(series), context);
+  return found && isUnhealthyReason(found) ? found : undefined;
+}
+
 /** Kubernetes deletes the pod of a Job that fails after restarts, so the history keeps the last attempt's error. */
 function explainActiveRun(series: RunSeries, run: Run, context: HealthContext): CauseAndLogs | undefined {
   const found = judgeActiveRuns(series, { ...outcomesOf(series), active: [run], leftovers: [] }, context);
@@ -226,8 +260,10 @@ export function viewOf(series: RunSeries, assessed: Assessed): SeriesView {
     recordsEverySuccess: series.absence === 'failure' && assessed.isObserved,
     whyNoRun: (slot, records) => {
       const found = bySupersededRun(series, slot) ?? whyNoRun(series, assessed, slot, records);
-      return byGroup(series, slot, found) ?? byDefault(series, assessed, slot, records, found);
+      const explained = byGroup(series, slot, found) ?? byDefault(series, assessed, slot, records, found);
+      return byOutage(series, assessed, slot, records, explained);
     },
+    stuckRun: () => findStuckRun(series, context),
     causeOf: (run) =>
       run.phase === 'failed' ? explainRun(series, run, evidence) : explainActiveRun(series, run, context),
     withGonePod: (found, run) => withGonePod(found, series, run, context),
