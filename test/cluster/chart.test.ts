@@ -144,7 +144,7 @@ monitoring: {dashboard: {enabled: true}, kubeStateMetrics: {enabled: true, names
     await expect(kubectl(`get cronjobs -n vault --as=${USER}`)).rejects.toThrow('forbidden');
   });
 
-  test("a tenant's full quota is reported on its schedule, and a withheld write fails the tick only without health", async () => {
+  test("a tenant's full quota is reported on its schedule, and a withheld write fails the tick only if no sink hears of it", async () => {
     const [sink, heartbeat] = [await startReceiver(), await startReceiver()];
     const telemetry = `{ping: "${heartbeat.url}/ok", pingFail: "${heartbeat.url}/fail"}`;
     await install(`{handover: [cronJob], notifications: {url: "${sink.url}", type: webhook},
@@ -163,9 +163,11 @@ monitoring: {dashboard: {enabled: true}, kubeStateMetrics: {enabled: true, names
     await kubectl('delete quota zero -n shop');
 
     // Without handover, the account may not create Jobs.
-    await install(`{health: {enabled: true}, config: {namespaces: [shop], telemetry: ${telemetry}}}`);
+    await install(
+      `{notifications: {url: "${sink.url}"}, config: {namespaces: [shop], telemetry: ${telemetry}}}`,
+    );
     expect(await tick(0, false)).toMatch(/"level":"warn".*cannot create resource/);
-    await install(`{config: {namespaces: [shop], telemetry: ${telemetry}}}`);
+    await install(`{health: {enabled: true}, config: {namespaces: [shop], telemetry: ${telemetry}}}`);
     expect(await tick(3, false)).toContain('cannot create resource');
     expect(heartbeat.received.map(({ path }) => path)).toEqual(['/ok', '/ok', '/fail']);
     await install('{handover: [cronJob], config: {namespaces: [shop]}}');

@@ -105,6 +105,11 @@ metadata:
 {{- end }}
 {{- $_ := set $config "notifications" (set ($config.notifications | default dict) "sinks" (prepend $sinks $sink)) }}
 {{- end }}
+{{- with (.Values.notifications).excludeNamespaces }}
+{{- $notifications := $config.notifications | default dict }}
+{{- $_ := set $notifications "excludeNamespaces" (concat . ($notifications.excludeNamespaces | default list)) }}
+{{- $_ = set $config "notifications" $notifications }}
+{{- end }}
 {{- range $sinks }}
 {{- if and .body (ne .type "webhook") }}{{ fail (printf "the sink %s has a body, so it needs type: webhook" .name) }}{{ end }}
 {{- end }}

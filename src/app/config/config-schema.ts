@@ -98,6 +98,18 @@ function namespaces(description: string) {
   );
 }
 
+const NAMESPACE_GLOB = /^[a-z0-9*]([-a-z0-9*]{0,61}[a-z0-9*])?$/;
+
+function namespaceGlobs(description: string) {
+  const problemOfGlob = (glob: string): SettingProblem | undefined => {
+    if (NAMESPACE_GLOB.test(glob)) return undefined;
+    const what = ` is ${quoted(glob)}, which matches no valid namespace`;
+    return { what, fix: 'write the name of a namespace, with * for any characters, such as pr-*' };
+  };
+  const glob = text(problemOfGlob, { pattern: NAMESPACE_GLOB.source, examples: ['pr-*'] });
+  return described(z.array(glob), description);
+}
+
 function texts(description: string) {
   return described(z.array(z.string()), description);
 }
@@ -226,6 +238,7 @@ function notificationFields() {
     urlEnv: z.optional(matching(/^[A-Za-z_]\w*$/, 'Environment variable that holds the URL', 'SLACK_URL')),
     urlFile: z.optional(matching(/^([A-Za-z]:)?[^:]+$/, 'File that holds the URL', '/notifications/url')),
     namespaces: z.optional(namespaces('Send only schedules in these namespaces')),
+    excludeNamespaces: namespaceGlobs('Send nothing about these namespaces. A name can contain *.'),
     selector: z.optional(text(problemOf(readSelector), selector)),
     remindAfter: remindAfter('Overrides notifications.remindAfter'),
     alertAfter: duration('Overrides notifications.alertAfter'),
@@ -265,7 +278,10 @@ function notificationFields() {
     ),
     remindAfter: remindAfter('Time between reminders of unhealthy schedules, or never (default: 24h)'),
     alertAfter: duration(
-      'Time without a success before a failing schedule is reported (default: 35m for chat, 0s for webhook and alertmanager)',
+      'Time without a success before a failing schedule is reported (default: 0s for webhook and alertmanager; for a chat 35m, and a second run if it is due within an hour)',
+    ),
+    excludeNamespaces: namespaceGlobs(
+      'Namespaces that the summary leaves out, and so does each sink that does not list them. A name can contain *.',
     ),
     sinks: described(
       z

@@ -1,6 +1,6 @@
 import type { Config, SinkSettings } from '#app/config/config.ts';
 import type { FoundInstallation } from '#app/load/installation.ts';
-import { alertAfterOf, isChatSink } from '#app/notify/sink-policy.ts';
+import { alertAfterOf, hasDefaultWait } from '#app/notify/sink-policy.ts';
 import type { Registry } from '#app/ports.ts';
 import { itemsAt, textAt } from '#core/object/value-at.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
@@ -44,11 +44,10 @@ export interface ReleaseSummary {
 }
 
 function summarizeSink(sink: SinkSettings, config: Config): AlertSummary {
-  const alertAfter = sink.alertAfter ?? config.notifications?.alertAfter;
   return {
     type: sink.type,
     alertAfterSeconds: alertAfterOf(sink, config),
-    defaultWait: isChatSink(sink) && alertAfter === undefined,
+    defaultWait: hasDefaultWait(sink, config),
   };
 }
 

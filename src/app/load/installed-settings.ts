@@ -65,10 +65,12 @@ function settingsOfOne(
   options: CommonOptions,
   scope: Scope,
 ): Required<Omit<ScopedSettings, 'selection'>> {
+  const { excludeNamespaces } = installation.config.notifications ?? {};
   const config: Config = {
     ...installation.config,
     telemetry: undefined,
-    notifications: undefined,
+    // A preview of the summary leaves out the same namespaces as the installation's.
+    notifications: excludeNamespaces && { excludeNamespaces },
     repository: undefined,
     // This budget protects the deadline of a tick's pod.
     cleanupTimeMs: undefined,

@@ -1,29 +1,65 @@
-import type { SinkSettings } from '#app/config/config.ts';
+import type { Config, SinkSettings } from '#app/config/config.ts';
 import { readSelector } from '#app/config/parsers.ts';
 import { keyOf } from '#core/object/key.ts';
 import { lazy } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { matchesGlob } from '#core/text/name-glob.ts';
 import type { HealthObservation } from '#health/notify/observation.ts';
 
-type Route = (schedule: Pick<HealthObservation, 'key' | 'labels'>) => boolean;
+type Notifications = Config['notifications'];
+type Routable = Pick<HealthObservation, 'key' | 'labels'>;
+type Route = (schedule: Routable) => boolean;
 
-/** Returns a test for whether the sink gets the alerts of a schedule. */
-export function routeOf({ namespaces, selector }: SinkSettings): Route {
-  const matches = selector === undefined ? undefined : readSelector(selector);
-  return ({ key, labels }) => namespaces?.includes(key.namespace) !== false && matches?.(labels) !== false;
+function matchesAny(globs: readonly string[] | undefined, namespace: string): boolean {
+  return globs?.some((glob) => matchesGlob(glob, namespace)) === true;
 }
 
-function isRouted(route: Route, schedule: KubeObject): boolean {
-  return route({ key: keyOf(schedule), labels: schedule.metadata.labels ?? {} });
+/** The exclusions of all sinks do not apply to a sink that names the namespace. */
+function getsNamespace(namespace: string, sink: SinkSettings, notifications: Notifications): boolean {
+  if (matchesAny(sink.excludeNamespaces, namespace)) return false;
+  return sink.namespaces?.includes(namespace) ?? !matchesAny(notifications?.excludeNamespaces, namespace);
+}
+
+/** Returns a test for whether the sink gets the alerts of a schedule. */
+export function routeOf(sink: SinkSettings, notifications: Notifications): Route {
+  const matches = sink.selector === undefined ? undefined : readSelector(sink.selector);
+  return ({ key, labels }) =>
+    getsNamespace(key.namespace, sink, notifications) && matches?.(labels) !== false;
+}
+
+function routesOf(notifications: Notifications): readonly Route[] {
+  return (notifications?.sinks ?? []).map((sink) => routeOf(sink, notifications));
+}
+
+/** Whether the sink is a general one, and gets every alert of this namespace. */
+export function isFallbackFor(namespace: string, sink: SinkSettings, notifications: Notifications): boolean {
+  return !sink.namespaces && !sink.selector && getsNamespace(namespace, sink, notifications);
+}
+
+/** `excluded`: no sink gets the schedule's alerts, and `excludeNamespaces` shows that this is intended. */
+export type Audience = 'routed' | 'excluded' | 'none';
+
+export function audienceTest(notifications: Notifications): (schedule: Routable) => Audience {
+  const routes = routesOf(notifications);
+  const holders = [notifications, ...(notifications?.sinks ?? [])];
+  const globs = holders.flatMap((one) => one?.excludeNamespaces ?? []);
+  return (schedule) => {
+    if (routes.some((route) => route(schedule))) return 'routed';
+    return matchesAny(globs, schedule.key.namespace) ? 'excluded' : 'none';
+  };
+}
+
+export function toRoutable(schedule: KubeObject): Routable {
+  return { key: keyOf(schedule), labels: schedule.metadata.labels ?? {} };
 }
 
 /** Returns a test for whether a sink of a follower also gets the alerts of its first. A follower without a sink passes. */
 export function sharedSinkTest(
-  sinks: readonly SinkSettings[] = [],
+  notifications: Notifications,
 ): (follower: KubeObject, first: KubeObject) => boolean {
-  const routes = lazy(() => sinks.map(routeOf));
+  const routes = lazy(() => routesOf(notifications));
   return (follower, first) => {
-    const own = routes().filter((route) => isRouted(route, follower));
-    return own.length === 0 || own.some((route) => isRouted(route, first));
+    const own = routes().filter((route) => route(toRoutable(follower)));
+    return own.length === 0 || own.some((route) => route(toRoutable(first)));
   };
 }

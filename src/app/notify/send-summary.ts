@@ -15,15 +15,15 @@ import { shell } from '#core/text/shell-quote.ts';
 import { plainBody } from '#health/render/notify/chat.ts';
 import { type Notification, summaryOf } from '#health/render/notify/notification.ts';
 import { READY_TEMPLATES } from '#health/render/notify/templates.ts';
-import { weekReport } from '#health/render/notify/week-text.ts';
+import { weekReport } from '#health/render/week/week-text.ts';
 import type { ScheduleHealth } from '#health/status/health.ts';
 import { type ScheduleWeek, scheduleWeek } from '#health/week/schedule-week.ts';
-import { judgeWeek, type Week } from '#health/week/week.ts';
+import { judgeWeek, type Monitor, type Week } from '#health/week/week.ts';
 import { toWeekDocument, type WeekDocument } from '#health/week/week-document.ts';
 import { runsMinutehand } from '#kubernetes/api/tick-cron-job.ts';
 import { type DeliveryPorts, deliver } from './deliver.ts';
-import { readLastTick } from './last-tick.ts';
-import { routeOf } from './routes.ts';
+import { readTicks } from './read-ticks.ts';
+import { audienceTest, routeOf, toRoutable } from './routes.ts';
 import { deliveryStatus, sinksNamed } from './send-test.ts';
 import { isChatSink } from './sink-policy.ts';
 
@@ -44,7 +44,7 @@ interface SinkSummary extends Pick<Week, 'verdict' | 'counts'> {
   readonly error: string | null;
 }
 
-/** The fields other than `sinks` cover all schedules. */
+/** The fields other than `sinks` cover all schedules outside the excluded namespaces. */
 export interface SummaryDocument extends WeekDocument {
   readonly formatVersion: 1;
   readonly text: string;
@@ -78,9 +78,14 @@ function chatSinks(
   );
 }
 
-/** Leaves out the schedules that ticks do not watch, and Minutehand's own CronJobs. */
-function scheduleWeeks(evaluation: Evaluation, rows: readonly ScheduleHealth[]): readonly ScheduleWeek[] {
-  const { tick, config, now } = evaluation;
+/** Leaves out the schedules that ticks do not watch, those in excluded namespaces, and Minutehand's own CronJobs. */
+function scheduleWeeks(
+  evaluation: Evaluation,
+  rows: readonly ScheduleHealth[],
+  monitor: Monitor,
+): readonly ScheduleWeek[] {
+  const { tick, config } = evaluation;
+  const audienceOf = audienceTest(config.notifications);
   const sources = [...new Set(rows.map(({ type }) => type))].flatMap((type) =>
     objectsOf(tick.observed, type),
   );
@@ -90,7 +95,8 @@ function scheduleWeeks(evaluation: Evaluation, rows: readonly ScheduleHealth[]):
     const id = keyId(row.key);
     const object = objects.get(id) ?? { apiVersion: group, kind, metadata: { namespace, name } };
     if (runsMinutehand(object) || !isSelected(object, config)) return [];
-    return scheduleWeek(row, object, tick.reconciliation.entries.get(id), now);
+    if (audienceOf(toRoutable(object)) === 'excluded') return [];
+    return scheduleWeek(row, object, tick.reconciliation.entries.get(id), monitor);
   });
 }
 
@@ -133,14 +139,14 @@ export function sendSummary(call: Call<SummaryOptions, Ports & SinkPorts>): Prom
       const monitor = {
         now,
         // The chart's pod has this variable, and its account may be unable to find the installation.
-        lastTick: await readLastTick(evaluation, Number(ports.env['MINUTEHAND_SHARDS']) || undefined),
+        ...(await readTicks(evaluation, Number(ports.env['MINUTEHAND_SHARDS']) || undefined)),
         isReadInFull: !failedReads && unread.length === 0 && reading.hasAllRuns && !history?.problem,
       };
-      const whole = judgeWeek(scheduleWeeks(evaluation, reading.rows), monitor);
+      const whole = judgeWeek(scheduleWeeks(evaluation, reading.rows, monitor), monitor);
       const cluster = config.notifications?.cluster;
       const summarize = async (sink: SinkSettings): Promise<SinkSummary> => {
         const { name, type } = sink;
-        const week = judgeWeek(whole.schedules.filter(routeOf(sink)), monitor);
+        const week = judgeWeek(whole.schedules.filter(routeOf(sink, config.notifications)), monitor);
         const notification = notificationOf(week, cluster);
         const error = options.dryRun ? null : await send(ports, sink, notification);
         const sent = !options.dryRun && error === null;

@@ -72,15 +72,16 @@ function packPauses(pauses: SinkState['pauses'] = {}): SinkState['pauses'] {
 
 function encode({ sinks, sendingUntil, incompleteSince }: NotificationState): string {
   const used = [...sinks].filter(
-    ([, { alerts, failingSince, overflow, pauses }]) =>
-      alerts[0] ?? failingSince ?? overflow ?? packPauses(pauses),
+    ([, { alerts, failingSince, overflow, pauses, reportedGap }]) =>
+      alerts[0] ?? failingSince ?? overflow ?? reportedGap ?? packPauses(pauses),
   );
-  const packed = used.map(([name, { alerts, remindedAt, overflow, failingSince, retryAt, pauses }]) => ({
+  const packed = used.map(([name, { alerts, pauses, ...sink }]) => ({
     name,
-    remindedAt,
-    overflow,
-    failingSince,
-    retryAt,
+    remindedAt: sink.remindedAt,
+    overflow: sink.overflow,
+    failingSince: sink.failingSince,
+    retryAt: sink.retryAt,
+    reportedGap: sink.reportedGap,
     alerts: alerts.map(pack),
     losses: packLosses(alerts),
     resumed: packTimes(alerts.map(({ resumedAt }) => resumedAt)),
@@ -115,6 +116,7 @@ function decode(text: string): NotificationState | undefined {
     overflow: z.optional(z.object({ count: z.int(), at: time })),
     failingSince: maybe,
     retryAt: maybe,
+    reportedGap: maybe,
     alerts: z.array(alert),
     losses: z.optional(z.record(z.string(), time)),
     resumed: sharedTimes,

@@ -264,7 +264,7 @@ export async function readHealth(
     startProblems,
     fullyChecked: options.ownScheduler && next.complete,
     storedHistory: history?.get,
-    sharesSink: sharedSinkTest(session.config.notifications?.sinks),
+    sharesSink: sharedSinkTest(session.config.notifications),
     waitingFor: openWaiting({ ...tick, now: changeSet.now }),
     isExcerpt: origin === 'manifests',
   };

@@ -2,6 +2,7 @@
 
 import type { ApplyOptions } from '#app/apply/apply.ts';
 import { readOwnScheduler } from '#app/next-run/read-scheduler.ts';
+import { audienceTest, toRoutable } from '#app/notify/routes.ts';
 import {
   isOnlyRejected,
   isOwnFault,
@@ -10,16 +11,25 @@ import {
 } from '#core/change/rejections.ts';
 import { keyId } from '#core/object/key.ts';
 import { lazy } from '#core/object/memoized.ts';
+import { isMuted } from '#core/object/mute.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import { forbidsHandover, forbidsJobsIn } from '#health/next-run/scheduler.ts';
 import type { Evaluation } from './tick.ts';
 
-/** @param hasHealth without it, a failed tick is the only alarm for a schedule that does not start */
+/** Whether a sink hears that the schedule does not start, or the user has chosen not to hear of it. */
+function needsNoAlarm(schedule: KubeObject, { config, now }: Evaluation): boolean {
+  return (
+    isMuted(schedule.metadata, now) || audienceTest(config.notifications)(toRoutable(schedule)) !== 'none'
+  );
+}
+
+/** @param hasHealth without it and a sink, a failed tick is the only alarm for a schedule that does not start */
 export function withheldWrites(evaluation: Evaluation, hasHealth: boolean): ApplyOptions['isWithheld'] {
   const readScheduler = lazy(() => readOwnScheduler(evaluation));
   return async (owner, applied) => {
     if (!isOnlyRejected(applied, isOwnFault)) return false;
     const entry = evaluation.tick.reconciliation.entries.get(keyId(owner));
-    if (entry !== undefined && !hasHealth) return false;
+    if (entry !== undefined && !(hasHealth && needsNoAlarm(entry.schedule.object, evaluation))) return false;
     const scheduler = await readScheduler();
     if (entry?.decision && forbidsHandover({ kind: entry.kind, object: entry.schedule.object }, scheduler))
       return true;

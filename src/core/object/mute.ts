@@ -1,4 +1,5 @@
-import { parseInstant } from '#core/time/instant.ts';
+import { type Instant, parseInstant } from '#core/time/instant.ts';
+import type { KubeObject } from './object.ts';
 
 export const MUTE_ANNOTATION = 'minutehand.dev/mute';
 
@@ -6,4 +7,8 @@ export const MUTE_ANNOTATION = 'minutehand.dev/mute';
 export function mutedUntil(value = 'false'): number | undefined {
   if (value === 'true') return Number.POSITIVE_INFINITY;
   return value === 'false' ? Number.NEGATIVE_INFINITY : parseInstant(value);
+}
+
+export function isMuted(metadata: KubeObject['metadata'] | undefined, now: Instant): boolean {
+  return now < (mutedUntil(metadata?.annotations?.[MUTE_ANNOTATION]) ?? now);
 }

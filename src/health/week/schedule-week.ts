@@ -3,12 +3,13 @@
 import { createdAt } from '#core/decide/stuck-run.ts';
 import { type AnyEntry, triggersOf } from '#core/forecast/entries.ts';
 import type { Verification } from '#core/kind/restore-evidence.ts';
-import { MUTE_ANNOTATION, mutedUntil } from '#core/object/mute.ts';
+import { isMuted } from '#core/object/mute.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { isFinalFailure } from '#health/status/freeze.ts';
 import { type HealthState, isUnhealthy, type ScheduleHealth } from '#health/status/health.ts';
-import { type Period, type Tally, tallyWeek, weekBefore } from './tally.ts';
+import { type Period, weekBefore } from './period.ts';
+import { type Tally, tallyWeek } from './tally.ts';
 
 export const PAUSES = ['suspended', 'frozen', 'ended'] as const;
 
@@ -25,7 +26,7 @@ export interface ScheduleWeek extends Tally {
   /** The health now. */
   readonly health: HealthState;
   /** Set if the schedule needs attention now. */
-  readonly problem: Pick<ScheduleHealth, 'message' | 'cause'> | undefined;
+  readonly problem: Pick<ScheduleHealth, 'message' | 'cause' | 'logs'> | undefined;
   readonly isMuted: boolean;
   readonly pause: (typeof PAUSES)[number] | undefined;
   readonly coverage: Coverage;
@@ -61,26 +62,26 @@ export function scheduleWeek(
   row: ScheduleHealth,
   object: KubeObject,
   entry: AnyEntry | undefined,
-  now: Instant,
+  { now, stops }: { readonly now: Instant; readonly stops: readonly Period[] },
 ): ScheduleWeek {
   const week = weekBefore(now);
-  const { key, state, message, cause, history } = row;
-  const { labels = {}, annotations } = object.metadata;
+  const { key, state, message, cause, logs, history } = row;
+  const { labels = {} } = object.metadata;
   const triggers = triggersOf(entry);
   const allSeries = (history?.series ?? []).map((series) => ({
     ...series,
     timing: triggers.find(({ name }) => name === series.name)?.compiled,
   }));
   const created = createdAt(object);
-  const tally = tallyWeek(allSeries, week, created);
+  const tally = tallyWeek(allSeries, week, created, stops);
   const hasBackups = entry?.decision !== undefined && entry.schedule.restoreEvidence !== undefined;
   return {
     ...tally,
     key,
     labels,
     health: state,
-    problem: needsAttention(row) ? { message, cause } : undefined,
-    isMuted: now < (mutedUntil(annotations?.[MUTE_ANNOTATION]) ?? now),
+    problem: needsAttention(row) ? { message, cause, logs } : undefined,
+    isMuted: isMuted(object.metadata, now),
     pause: row.reason === 'Suspended' ? 'suspended' : row.freeze?.state,
     coverage: coverageOf(row, tally, (created ?? 0) >= week.to),
     tests: hasBackups ? testsOf(row, week) : undefined,

@@ -1,40 +1,32 @@
 /** Counts one schedule's slots in a week, from its run history. */
 
-import { countBetween } from '#core/slot/search.ts';
-import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
+import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant, later } from '#core/time/instant.ts';
 import type { SeriesHistory, SlotOutcome, SlotRecord } from '#health/history/records.ts';
-import { HAD_NO_SUCCESS } from '#health/status/first-wait.ts';
 import { WAS_SUSPENDED } from '#health/status/health.ts';
 import { normalizedCause, splitLogs } from '#kubernetes/pods/pod-cause.ts';
+import { findIncidents, type Incident, isLost, isStuckSuccess } from './incidents.ts';
+import { type Period, partWithin, slotsIn } from './period.ts';
+import { IN_ROUTINE_STOP, withRoutineStops } from './routine-stops.ts';
 
-const DAY = 86_400;
 const MAX_CAUSES = 3;
 
-/** From `from` up to, but not including, `to`. */
-export interface Period {
-  readonly from: Instant;
-  readonly to: Instant;
-}
-
-/** The last seven whole UTC days. */
-export function weekBefore(now: Instant): Period {
-  const to = Math.floor(now / DAY) * DAY;
-  return { from: instant(to - 7 * DAY), to: instant(to) };
-}
-
-/** `lost` is the missed slots, and those that a follower skipped because its first had not succeeded. */
-export type WeekCounts = Record<SlotOutcome | 'lost' | 'manual' | 'manualFailed', number>;
+/**
+ * `lost` is the missed slots, and those that were skipped behind a failed first or a stuck member of a group. `stuck` is the runs
+ * that succeeded far too late.
+ */
+export type WeekCounts = Record<SlotOutcome | 'lost' | 'stuck' | 'manual' | 'manualFailed', number>;
 
 export function noCounts(): WeekCounts {
   const slots = { succeeded: 0, failed: 0, running: 0, missed: 0, skipped: 0, unknown: 0 };
-  return { ...slots, lost: 0, manual: 0, manualFailed: 0 };
+  return { ...slots, lost: 0, stuck: 0, manual: 0, manualFailed: 0 };
 }
 
 export interface Tally {
   readonly counts: WeekCounts;
-  /** The distinct causes, newest first. `skipped` leaves out the lost slots and those of a suspension. */
+  /** The distinct causes, newest first. `skipped` leaves out the lost slots, and those of a suspension or a routine stop. */
   readonly causes: Readonly<Record<'failed' | 'lost' | 'skipped', readonly string[]>>;
+  readonly incidents: readonly Incident[];
   /** Set if the week has earlier slots, which the history does not reach. */
   readonly recordedSince: Instant | undefined;
 }
@@ -44,27 +36,9 @@ export interface TimedSeries extends SeriesHistory {
   readonly timing: Timing | undefined;
 }
 
-function slotsIn(timing: Timing, from: number, to: number, limit?: number): number {
-  return countBetween(withoutLowerBound(timing), instant(from - 1), instant(to - 1), limit);
-}
-
-/** Slots without a run share a record across days. If an edit has moved them since, they count as evenly spaced. */
-function countWithin({ slot, last, count }: SlotRecord, { from, to }: Period, timing?: Timing): number {
-  if (last < from || slot >= to) return 0;
-  if (slot >= from && last < to) return count;
-  const start = Math.max(slot, from);
-  const end = Math.min(last + 1, to);
-  if (timing && slotsIn(timing, slot, last + 1) === count) return slotsIn(timing, start, end);
-  const slotsBefore = (time: number): number => Math.ceil(((time - slot) * (count - 1)) / (last - slot));
-  return Math.min(count, slotsBefore(end)) - slotsBefore(start);
-}
-
-function isLost({ outcome, cause }: SlotRecord): boolean {
-  return outcome === 'missed' || (outcome === 'skipped' && cause?.includes(HAD_NO_SUCCESS) === true);
-}
-
 function isPlainSkip(record: SlotRecord): boolean {
-  return record.outcome === 'skipped' && !isLost(record) && record.cause !== WAS_SUSPENDED;
+  const { outcome, cause } = record;
+  return outcome === 'skipped' && !isLost(record) && cause !== WAS_SUSPENDED && cause !== IN_ROUTINE_STOP;
 }
 
 function distinctCauses(records: readonly SlotRecord[]): readonly string[] {
@@ -82,6 +56,7 @@ function countRecords(records: readonly SlotRecord[]): WeekCounts {
     counts[isManual ? 'manual' : outcome] += count;
     if (isManual && outcome === 'failed') counts.manualFailed += count;
     if (isLost(record)) counts.lost += count;
+    if (isStuckSuccess(record)) counts.stuck += count;
   }
   return counts;
 }
@@ -91,18 +66,28 @@ function startsLate({ since, timing }: TimedSeries, { from, to }: Period): boole
   return timing === undefined || slotsIn(timing, from, Math.min(since, to), 1) > 0;
 }
 
-/** @param createdAt a schedule has no slots from before its creation */
+function recordsIn({ records, timing }: TimedSeries, week: Period, stops: readonly Period[]): SlotRecord[] {
+  const ofWeek = records.flatMap((record) => partWithin(record, week, timing));
+  return ofWeek.flatMap((record) => withRoutineStops(record, stops, timing));
+}
+
+function isScheduled({ isManual }: SlotRecord): boolean {
+  return !isManual;
+}
+
+/**
+ * @param createdAt a schedule has no slots from before its creation
+ * @param stops the routine stops of the cluster
+ */
 export function tallyWeek(
   allSeries: readonly TimedSeries[],
   week: Period,
   createdAt: Instant | undefined,
+  stops: readonly Period[] = [],
 ): Tally {
-  const records = allSeries
-    .flatMap(({ records, timing }) =>
-      records.map((one) => ({ ...one, count: countWithin(one, week, timing) })),
-    )
-    .filter(({ count }) => count > 0);
-  const scheduled = records.filter(({ isManual }) => !isManual);
+  const bySeries = allSeries.map((series) => recordsIn(series, week, stops));
+  const records = bySeries.flat();
+  const scheduled = records.filter(isScheduled);
   const lifetime = { ...week, from: later(week.from, createdAt && instant(createdAt + 1)) };
   const late = allSeries.filter((series) => lifetime.from < week.to && startsLate(series, lifetime));
   return {
@@ -112,6 +97,7 @@ export function tallyWeek(
       lost: distinctCauses(scheduled.filter(isLost)),
       skipped: distinctCauses(scheduled.filter(isPlainSkip)),
     },
+    incidents: bySeries.flatMap((ofSeries) => findIncidents(ofSeries.filter(isScheduled))),
     recordedSince: late.length === 0 ? undefined : instant(Math.max(...late.map(({ since }) => since))),
   };
 }

@@ -3,7 +3,7 @@ import { maskText, newMask } from '#core/mask/mask.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { formatInstant, formatOrNull } from '#core/time/instant.ts';
 import type { ScheduleWeek } from './schedule-week.ts';
-import type { Week } from './week.ts';
+import { lateStartOf, type Week } from './week.ts';
 
 interface ScheduleWeekDocument
   extends ObjectKey,
@@ -20,6 +20,10 @@ export interface WeekDocument extends Pick<Week, 'verdict' | 'counts'> {
   readonly from: string;
   readonly to: string;
   readonly lastTick: string | null;
+  /** The time of the first tick, if the week began before it. */
+  readonly installedAt: string | null;
+  /** The gaps of an hour or more in the ticks, oldest first. */
+  readonly gaps: readonly { readonly from: string; readonly to: string; readonly routine: boolean }[];
   readonly schedules: readonly ScheduleWeekDocument[];
 }
 
@@ -43,11 +47,23 @@ function toScheduleDocument(schedule: ScheduleWeek): ScheduleWeekDocument {
   };
 }
 
-export function toWeekDocument({ from, to, lastTick, verdict, counts, schedules }: Week): WeekDocument {
+function toGapDocuments({ gaps, stops }: Week): WeekDocument['gaps'] {
+  const all = [...gaps, ...stops].sort((a, b) => a.from - b.from);
+  return all.map((gap) => ({
+    from: formatInstant(gap.from),
+    to: formatInstant(gap.to),
+    routine: stops.includes(gap),
+  }));
+}
+
+export function toWeekDocument(week: Week): WeekDocument {
+  const { from, to, lastTick, verdict, counts, schedules } = week;
   return {
     from: formatInstant(from),
     to: formatInstant(to),
     lastTick: typeof lastTick === 'number' ? formatInstant(lastTick) : null,
+    installedAt: formatOrNull(lateStartOf(week)),
+    gaps: toGapDocuments(week),
     verdict,
     counts,
     schedules: schedules.map(toScheduleDocument),

@@ -1,18 +1,37 @@
 /** Judges the week of the schedules that one sink gets. */
 
+import { type Gap, isRoutine } from '#core/model/gap.ts';
 import { compareKeys } from '#core/object/key.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { hasHarm } from './incidents.ts';
+import { type Period, sharedSeconds, weekBefore } from './period.ts';
 import type { ScheduleWeek } from './schedule-week.ts';
-import { noCounts, type Period, type WeekCounts, weekBefore } from './tally.ts';
+import { noCounts, type WeekCounts } from './tally.ts';
 
 /** Allows for an upgrade or a node drain. */
 const MAX_TICK_AGE = 15 * 60;
 
+/** The gaps in the ticks that reach into the week, oldest first. */
+export interface WeekGaps {
+  /** The routine ones. */
+  readonly stops: readonly Gap[];
+  readonly gaps: readonly Gap[];
+}
+
+export function gapsOfWeek(all: readonly Gap[], now: Instant): WeekGaps {
+  const week = weekBefore(now);
+  const ofWeek = all.filter((gap) => sharedSeconds(gap, week) > 0);
+  const { stops = [], gaps = [] } = Object.groupBy(ofWeek, (gap) => (isRoutine(gap, all) ? 'stops' : 'gaps'));
+  return { stops, gaps };
+}
+
 /** What is known about Minutehand itself. It names no schedule, so every sink gets it. */
-export interface Monitor {
+export interface Monitor extends WeekGaps {
   readonly now: Instant;
   /** With shards, that of the one that is furthest behind. A state directory does not record it. */
   readonly lastTick: Instant | 'none' | 'unreadable' | 'unrecorded';
+  /** The time of the first tick, if it is known. */
+  readonly installedAt?: Instant | undefined;
   /** False if a list or a part of the run history could not be read. */
   readonly isReadInFull: boolean;
 }
@@ -26,11 +45,16 @@ export interface Week extends Period, Monitor {
 }
 
 export function hasProblem({ counts, problem, tests }: ScheduleWeek): boolean {
-  return problem !== undefined || counts.failed + counts.lost + (tests?.failed ?? 0) > 0;
+  return problem !== undefined || hasHarm(counts) || (tests?.failed ?? 0) > 0;
 }
 
 export function isIncomplete({ coverage }: ScheduleWeek): boolean {
   return coverage !== 'whole' && coverage !== 'unrecorded';
+}
+
+/** The time of the installation, if the week began before it. */
+export function lateStartOf({ from, installedAt }: Week): Instant | undefined {
+  return installedAt !== undefined && installedAt > from ? installedAt : undefined;
 }
 
 export function hasRecentTick({ now, lastTick }: Monitor): boolean {
@@ -59,7 +83,8 @@ function verdictOf(
   monitor: Monitor,
 ): Week['verdict'] {
   if (schedules.some(hasProblem)) return 'problems';
-  if (!monitor.isReadInFull || !hasRecentTick(monitor) || schedules.some(isIncomplete)) return 'incomplete';
+  const wasWatched = hasRecentTick(monitor) && monitor.gaps.length === 0;
+  if (!monitor.isReadInFull || !wasWatched || schedules.some(isIncomplete)) return 'incomplete';
   return counts.succeeded === 0 ? 'idle' : 'good';
 }
 

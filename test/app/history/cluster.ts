@@ -28,7 +28,7 @@ export interface TrueRun extends Fate {
 
 export interface ClusterOptions {
   /** Decides each run. `nth` counts from 0 for each schedule. */
-  readonly fate?: (nth: number, schedule: KubeObject) => Fate;
+  readonly fate?: (nth: number, schedule: KubeObject, now: number) => Fate;
   /** The seconds after which a finished run is deleted. */
   readonly ttl?: number;
   /** Lists are too large to read in full. */
@@ -73,7 +73,7 @@ export function simulatedCluster(schedules: readonly KubeObject[], options: Clus
     const dated = { ...created, metadata: { ...created.metadata, creationTimestamp: time(now) } };
     const object = kindOf(created).lifecycle.begun(dated, instant(now));
     store.put(object);
-    runs.push({ object, slot, startedAt: now, state: 'running', ...fate(runsOf(owner).length, owner) });
+    runs.push({ object, slot, startedAt: now, state: 'running', ...fate(runsOf(owner).length, owner, now) });
   }
 
   function runCronJob(cronJob: KubeObject) {

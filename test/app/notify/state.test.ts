@@ -50,6 +50,7 @@ test.each([
       overflow: { count: 10_000, at: NOW },
       failingSince: NOW,
       retryAt: NOW,
+      reportedGap: NOW,
     };
     const sinks = new Map(Array.from({ length: count }, (_, index) => [String(index).padEnd(63, 's'), sink]));
     let stored: KubeObject | undefined;

@@ -10,16 +10,19 @@ const NO_JOBS = 'jobs.batch is forbidden: User "ticks" cannot create resource "j
 const NO_STATUS =
   'cronjobs.batch "digest" is forbidden: User "ticks" cannot patch resource "cronjobs/status"';
 const POLICY = `jobs.batch "digest" is forbidden: ValidatingAdmissionPolicy 'minutehand.ops.jobs' denied request`;
+const SINK = { name: 'ops', type: 'slack', urlEnv: 'HOOK' };
 const forbidden = (message: string) => async () => ({ ok: false, failure: { kind: 'forbidden', message } });
 
 /** A handed-over CronJob in `blog` is due, and the API server forbids its Job and its status. */
-function commandOf(permissions: object, health: boolean, message = NO_JOBS, suspend = false) {
-  const config = { lease: 'minutehand/minutehand', telemetry: { health, ping: 'http://heartbeat.example/' } };
+function commandOf(permissions: object, health: boolean, message = NO_JOBS, suspend = false, audience = {}) {
+  const { notifications = health ? { sinks: [SINK] } : undefined, annotations } = audience;
+  const telemetry = { health, ping: 'http://heartbeat.example/' };
+  const config = { lease: 'minutehand/minutehand', telemetry, notifications };
   const [configMap, ticks] = installation(config, { suspend });
   const objects = [
     { ...configMap, data: { ...configMap.data, ...permissions } },
     { ...ticks, status: { lastSuccessfulTime: '2027-03-02T01:59:05Z' } },
-    ...memberObjects([{ name: 'digest', cron: '0 2 * * *' }], 'blog'),
+    ...memberObjects([{ name: 'digest', cron: '0 2 * * *', annotations }], 'blog'),
   ];
   const memory = memoryStore({ objects, now: instant(NOW / 1000) });
   const store = {
@@ -31,11 +34,12 @@ function commandOf(permissions: object, health: boolean, message = NO_JOBS, susp
   return async (...argv: string[]) => {
     let pings = 0;
     const result = await runMinutehand([...argv, '--config', 'config.yaml'], {
+      env: { HOOK: 'http://chat.example/' },
       clock: () => NOW,
       readText: async () => JSON.stringify(config),
       openCluster: async () => ({ ok: true, store }),
-      push: async () => {
-        pings += 1;
+      push: async ({ url }) => {
+        if (url.includes('heartbeat')) pings += 1;
         return { state: 'taken' };
       },
     });
@@ -60,6 +64,25 @@ test.each([
   expect(result, result.stderr).toMatchObject({ code, pings: code === 0 ? 1 : 0 });
   expect(result.stderr).toContain('forbidden');
 });
+
+test.each([
+  ['there is no sink', 3, {}],
+  ['the only sink has other namespaces', 3, { sinks: [{ ...SINK, namespaces: ['shop'] }] }],
+  ['the only sink has another selector', 3, { sinks: [{ ...SINK, selector: 'team=web' }] }],
+  ['another namespace is excluded, and there is no sink', 3, { excludeNamespaces: ['pr-*'] }],
+  ['all sinks exclude its namespace', 0, { excludeNamespaces: ['b*'], sinks: [SINK] }],
+  ['the only sink excludes its namespace', 0, { sinks: [{ ...SINK, excludeNamespaces: ['blog'] }] }],
+  ['it is muted, and there is no sink', 0, {}, { mute: 'true' }],
+  ['its mute has expired, and there is no sink', 3, {}, { mute: '2027-03-01T00:00:00Z' }],
+])(
+  'a write is withheld with health on, and %s: the tick exits with %i',
+  async (_case, code, notifications, annotations = {}) => {
+    const result = await commandOf(OTHER_NAMESPACE, true, NO_JOBS, false, { notifications, annotations })(
+      'reconcile',
+    );
+    expect(result, result.stderr).toMatchObject({ code, pings: code === 0 ? 1 : 0 });
+  },
+);
 
 test('a managed Job whose pods are forbidden fails the tick, because it has no alert of its own', async () => {
   const config = { lease: 'minutehand/minutehand', managedJobs: 'manage', telemetry: { health: true } };

@@ -51,7 +51,8 @@ async function month({ sleeps, failures = [], hang = undefined }) {
     for (const minute of isQuiet ? TICKS.slice(0, 3) : TICKS) {
       cluster.store.put(podOf(cluster.runs.at(-1).object, minute === 0 ? undefined : wake));
       await cluster.tickAt(wake + minute * MINUTE + 5);
-      for (const { body } of cluster.pushed.splice(0))
+      // A cluster that does not sleep has gaps too, because the ticks of the day are left out.
+      for (const { body } of cluster.pushed.splice(0).filter(({ body }) => body.includes('report`')))
         headlines.push(`${night}: ${/report` (is \w+|has been \w+|\w+)/.exec(body)?.[1]}`);
     }
   }

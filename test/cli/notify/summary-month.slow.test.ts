@@ -115,7 +115,7 @@ test('on each day of a month, the counts of the summary equal those of the simul
       expect(counts, `${name} on day ${day}`).toMatchObject(
         countsOf(week.filter((slot) => slot.name === name)),
       );
-    if (day === 11) expect(summary.text).toMatch(/export: .*2 runs failed.*\n {4}Cause: .*too slow/);
+    if (day === 11) expect(summary.text).toMatch(/Failures that have ended: \S+ \S+export \(2 runs\)/);
     if (day === DAYS - 1) expect(summary.text.split('\n')).toHaveLength(3);
   }
   const repeated = (verdict: string, days: number): string[] => Array(days).fill(verdict);

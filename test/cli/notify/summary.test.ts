@@ -21,7 +21,7 @@ test('each type of chat gets one summary within its limit, and Alertmanager and 
   expect(received).toHaveLength(CHATS.length);
   for (const { body, headers } of received) {
     const message = `${headers.title}${body}`;
-    expect(message).toContain('2026-06-03 to 2026-06-09 UTC, 80 schedules had problems');
+    expect(message).toContain('2026-06-03 to 2026-06-09 UTC, 80 schedules need attention now');
     const omitted = Number(/Not shown: (\d+) with problems/.exec(message)?.[1]);
     expect(omitted + (message.match(/invalid now/g)?.length ?? 0)).toBe(80);
   }
@@ -135,5 +135,5 @@ test('sendSummary of the library sends the summary and returns it', async () => 
   const store = directoryStore(files('in'), 'state');
   const { data } = await createMinutehand({ cwd, env }).sendSummary(store, options);
   expect(data).toMatchObject({ verdict: 'problems', sinks: [{ sent: true, error: null }] });
-  expect(String(received.at(-1)?.body)).toContain('1 schedule had problems');
+  expect(String(received.at(-1)?.body)).toContain('1 schedule needs attention now');
 });

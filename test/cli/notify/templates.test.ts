@@ -37,7 +37,7 @@ const SERVICES = {
     read(raw: string, url: URL) {
       const { text, parse_mode } = JSON.parse(raw);
       expect([parse_mode, url.searchParams.get('chat_id')]).toEqual(['HTML', '-100123']);
-      expect(text).toMatch(/^<b>[^<>]+<\/b>\n<pre>([^<>&]|&(lt|gt|amp);)+<\/pre>$/);
+      expect(text).toMatch(/^(\S+ )?<b>[^<>]+<\/b>\n<pre>([^<>&]|&(lt|gt|amp);)+<\/pre>$/);
       const shown = text
         .replace(/<.*?>/g, '')
         .replace(/&(\w+);/g, (_, name) => ({ lt: '<', gt: '>', amp: '&' })[name]);
@@ -51,7 +51,7 @@ const SERVICES = {
     read(raw: string, url: URL) {
       const { content, allowed_mentions } = JSON.parse(raw);
       expect([url.search, allowed_mentions]).toEqual(['?thread_id=7&wait=true', { parse: [] }]);
-      expect(content).toMatch(/^\*\*.+\*\*\n```\n[^`]+\n```$/);
+      expect(content).toMatch(/^(\S+ )?\*\*.+\*\*\n```\n[^`]+\n```$/);
       expect(content.length).toBeLessThanOrEqual(2000);
       return content;
     },
@@ -82,8 +82,10 @@ describe.each(Object.keys(SERVICES))('a sink of the type %s', (type) => {
     await world.tick(1, [healthy('a')], [], { env });
     expect(shown).toEqual([
       expect.stringContaining('No action is needed'),
-      expect.stringMatching(/is invalid.*<\/pre> .{3} @\u200beveryone <\u200b@\u200b1> \[a\]\(b\) &lt;/),
-      expect.stringContaining('/a recovered'),
+      expect.stringMatching(
+        /^🔴 .*is invalid.*<\/pre> .{3} @\u200beveryone <\u200b@\u200b1> \[a\]\(b\) &lt;/s,
+      ),
+      expect.stringMatching(/^✅ .*\/a recovered; it was invalid \(Invalid\) for 1 min/s),
     ]);
   });
 

@@ -139,6 +139,36 @@ test('each sink gets its namespaces and labels, and its own reminders', async ()
   ]);
 });
 
+describe('excludeNamespaces', () => {
+  const objects = ['pr-102', 'pr', 'staging', 'shop'].map((namespace) => broken(namespace, { namespace }));
+
+  test.each([
+    [['pr-*'], {}, ['pr', 'shop', 'staging']],
+    [[], { excludeNamespaces: ['*-1*', 'staging'] }, ['pr', 'shop']],
+    [['pr-*'], { excludeNamespaces: ['staging'] }, ['pr', 'shop']],
+    [['pr-*'], { namespaces: ['pr-102'] }, ['pr-102']],
+  ])('%j for all sinks and a sink with %j send %j', async (excludeNamespaces, own, names) => {
+    const notifications = { excludeNamespaces, sinks: [{ ...SINK, ...own }] };
+    const { tick } = await notificationFixture([], { notifications });
+    expect((await tick(0, objects)).events.sort()).toEqual(names.map((name) => `firing ${name}`));
+  });
+
+  test('applies to the summary, but not to status', async () => {
+    const notifications = { excludeNamespaces: ['pr-*'], sinks: [{ ...SINK, type: 'slack' }] };
+    const { tick, run } = await notificationFixture([], { notifications });
+    await tick(0, objects);
+    const input = ['-f', 'in', '--state', 'state', '-o', 'json'];
+    const summary = (await run(['notify', 'summary', '--dry-run', ...input])).stdout;
+    expect([summary.includes('pr-102'), summary.includes('staging')]).toEqual([false, true]);
+    expect((await run(['status', '-A', ...input])).stdout).toContain('pr-102');
+  });
+
+  test.each(['pr-.*', 'PR-*', 'pr-?', ''])('rejects %j, and shows a valid name', async (glob) => {
+    const { tick } = await notificationFixture([{ ...SINK, excludeNamespaces: [glob] }]);
+    expect(await tick(0, [])).toMatchObject({ code: 64, stderr: expect.stringMatching(/such\s+as\s+pr-\*/) });
+  });
+});
+
 test('each shard reports only its own schedules', async () => {
   const { tick } = await notificationFixture();
   const objects = [...'abcdef'].map((name) => broken(name));
@@ -254,6 +284,8 @@ test.each([{ type: 'slack' }, { type: 'ntfy' }, { type: 'discord' }, { body: { c
 test.each([
   ['in the chart', { namespaces: ['vault'] }, {}, 0],
   ['in the chart', { namespaces: ['vault'] }, { namespaces: ['harbor'] }, 3],
+  ['in the chart', { namespaces: ['vault'] }, { excludeNamespaces: ['pr-*'] }, 0],
+  ['in the chart', { namespaces: ['vault', 'pr-7'] }, { excludeNamespaces: ['pr-*'] }, 3],
   ['in the chart', {}, {}, 3],
   ['elsewhere', { namespaces: ['vault'] }, {}, 3],
 ])(

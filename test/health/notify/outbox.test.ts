@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { lagOf, withGaps } from '#core/model/lag.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import type { View } from '#health/notify/alerts.ts';
 import { toHealthObservations } from '#health/notify/observation.ts';
@@ -391,4 +392,63 @@ describe('a schedule that may not run', () => {
       expect(heard).toEqual(days);
     },
   );
+});
+
+describe('gaps in the ticks', () => {
+  const [HOUR, DAY] = [60, 1440];
+  const CHAT = { ...WEBHOOK, isChat: true };
+
+  /** Returns a function that runs a tick after some minutes without one, and returns the hours that the sink hears of. */
+  function ticksOf(policy = CHAT) {
+    const settings = { gaps: [] };
+    const tick = sink(policy, undefined, settings);
+    return (minute: number, missed = 0, options = {}) => {
+      const now = instant(START + minute * 60);
+      settings.gaps = withGaps(lagOf(instant(now - (missed + 1) * 60), now), settings.gaps, now).gaps;
+      return tick(minute, [], options).message?.gaps.map(({ from, to }) => (to - from) / 3600) ?? [];
+    };
+  }
+
+  test('a chat hears of a gap once, and a webhook and Alertmanager never', () => {
+    const heard = [CHAT, WEBHOOK, ALERTMANAGER]
+      .map(ticksOf)
+      .map((tick) => [tick(0, 3 * HOUR), tick(1), tick(30)]);
+    expect(heard).toEqual([
+      [[3], [], []],
+      [[], [], []],
+      [[], [], []],
+    ]);
+  });
+
+  test('a chat that has failed since the gap hears of it a day later, and a new chat does not', () => {
+    const now = instant(START + 86_400);
+    const gaps = [{ from: START - 7200, to: START }];
+    const view = { now, gaps, observations: new Map(), bytes: 1000, alertAfter: 0 };
+    expect(planOutbox({ alerts: [], failingSince: START }, view, CHAT, true).message.gaps).toEqual(gaps);
+    expect(planOutbox({ alerts: [] }, view, CHAT, true).message).toBeUndefined();
+  });
+
+  test.each([
+    ['nights', [12], () => 12],
+    ['weekends', [60], (weekday) => (weekday === 0 ? 60 : 0)],
+    ['nights and weekends', [12, 60], (weekday) => [60, 12, 12, 12, 12, 0, 0][weekday]],
+  ])('twelve weeks with stops on %s report gaps of %j hours', (_title, expected, hoursOf) => {
+    const tick = ticksOf();
+    const days = Array.from({ length: 84 }, (_, index) => index + 1);
+    // The nodes return up to 40 minutes late.
+    const heard = days.flatMap((day) =>
+      tick(day * DAY + 7 * HOUR + ((day * 17) % 40), hoursOf(day % 7) * HOUR),
+    );
+    expect(heard).toEqual(expected);
+  });
+
+  test('a cluster that stops every night hears of 60 hours that end at the usual time, and of a stop at noon', () => {
+    const tick = ticksOf();
+    for (const day of [1, 2, 3]) tick(day * DAY, 12 * HOUR);
+    expect([tick(6 * DAY, 60 * HOUR), tick(6 * DAY + 5 * HOUR, HOUR), tick(7 * DAY, 12 * HOUR)]).toEqual([
+      [60],
+      [1],
+      [],
+    ]);
+  });
 });

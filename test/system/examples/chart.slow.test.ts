@@ -151,6 +151,17 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     await expect(configOf(values('slack'))).rejects.toThrow('needs notifications.type: alertmanager');
   });
 
+  test('passes excludeNamespaces to all sinks, and rejects a regular expression', async () => {
+    const sinks = '[{name: team, type: slack, urlEnv: A, excludeNamespaces: [staging]}]';
+    const values = (glob: string) =>
+      `{notifications: {excludeNamespaces: ["${glob}"]}, config: {notifications: {sinks: ${sinks}}}}`;
+    expect((await configOf(values('pr-*'))).notifications).toMatchObject({
+      excludeNamespaces: ['pr-*'],
+      sinks: [{ excludeNamespaces: ['staging'] }],
+    });
+    await expect(configOf(values('pr-.+'))).rejects.toThrow('excludeNamespaces');
+  });
+
   test('matches the kustomize overlay for notifications', async () => {
     const overlay = parse(readFileSync('examples/cluster/notifications/config.yaml', 'utf8'));
     expect(await configOf('notifications: {existingSecret: a}')).toMatchObject({

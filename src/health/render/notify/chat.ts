@@ -1,8 +1,11 @@
+import type { Gap } from '#core/model/gap.ts';
 import { grouped } from '#core/text/plural.ts';
+import { formatInstant } from '#core/time/instant.ts';
 import type { AlertEvent } from '#health/notify/event.ts';
 import { furtherWarnings } from '#health/status/health.ts';
 import { type Entry, entriesOf } from './entries.ts';
 import { entryText, type Quote } from './entry-text.ts';
+import { isRecovery, markOf, marksOf, titleMark } from './marks.ts';
 import {
   alertSubjectText,
   type EventDocument,
@@ -76,7 +79,7 @@ function shownEntries(
   events: readonly EventDocument[],
   quote: Quote,
   bytes: number,
-  isBrief: boolean,
+  { isBrief, isMixed }: Readonly<Record<'isBrief' | 'isMixed', boolean>>,
 ): readonly ShownEntry[] {
   const shown: ShownEntry[] = [];
   let left = bytes;
@@ -84,7 +87,8 @@ function shownEntries(
     // The other half is for the cause, and for further entries.
     const named = withinBytes(whole, quote, left / 2);
     const { head, essential, optional } = entryText(whole, named, quote);
-    const text = isBrief ? head : extended(head, essential, bytes);
+    const start = isMixed ? `${markOf(whole[0])} ${head}` : head;
+    const text = isBrief ? start : extended(start, essential, bytes);
     if (shown.length > 0 && sizeOf(text) > left) continue;
     left -= sizeOf(text);
     shown.push({ named, optional, text });
@@ -100,17 +104,27 @@ function chatDocument(event: AlertEvent, quote: Quote): EventDocument {
   return sizeOf(quote(texts.join(''))) <= ENTRY_TEXT_BYTES ? whole : eventDocument(event);
 }
 
-function chatBody(
-  { events, untracked, isTest, report, isBrief = false }: Notification,
-  quote: Quote,
-  bytes: number,
-): ChatBody {
+function gapLines(gaps: readonly Gap[], quote: Quote): readonly string[] {
+  if (gaps.length === 0) return [];
+  const periods = gaps.map(({ from, to }) => `from ${formatInstant(from)} to ${formatInstant(to)}`);
+  return [
+    `No tick ran ${periods.join(', nor ')}, so no alert was sent, and jobs may have missed their slots.`,
+    `    Ticks have resumed. To see what was missed, run ${quote('minutehand status -A --history')}.`,
+  ];
+}
+
+function chatBody(notification: Notification, quote: Quote, bytes: number): ChatBody {
+  const { events, untracked, gaps = [], isTest, report, isBrief = false } = notification;
   if (isTest) return { lines: ['Notifications reach this destination. No action is needed.'], unnamed: [] };
   if (report) return { lines: report.lines(quote, isBrief ? BRIEF_BYTES : bytes), unnamed: [] };
   const remaining = new Map(events.map((event) => [chatDocument(event, quote), event]));
-  const shown = shownEntries([...remaining.keys()], quote, isBrief ? BRIEF_BYTES : bytes, isBrief);
+  const opening = gapLines(gaps, quote);
+  const left = (isBrief ? BRIEF_BYTES : bytes) - opening.join('\n').length;
+  // The title's mark is enough if it applies to every entry.
+  const isMixed = marksOf(notification).length > 1;
+  const shown = shownEntries([...remaining.keys()], quote, left, { isBrief, isMixed });
   for (const document of shown.flatMap(({ named }) => named)) remaining.delete(document);
-  const lines = shown.map(({ text }) => text);
+  const lines = [...opening, ...shown.map(({ text }) => text)];
   const omitted = remaining.size;
   if (omitted > 0) lines.push(`${grouped(omitted)} more are not shown.`);
   if (untracked > 0) lines.push(`${untrackedText(untracked)}.`);
@@ -131,7 +145,7 @@ function slackQuote(text: string): string {
 
 export function slackRequest(notification: Notification, url: string): SinkRequest {
   const { hostname, pathname } = new URL(url);
-  const title = `*${summaryOf(notification)}*`;
+  const title = `${titleMark(notification)}*${summaryOf(notification)}*`;
   const bytes =
     hostname === 'hooks.slack.com' ? EVENTS_BYTES : COMPATIBLE_LENGTH - FOOTER_LENGTH - title.length;
   const { lines, unnamed } = chatBody(notification, slackQuote, bytes);
@@ -143,12 +157,13 @@ export function slackRequest(notification: Notification, url: string): SinkReque
 }
 
 export function ntfyRequest(notification: Notification, url: string): SinkRequest {
-  const { events, untracked } = notification;
-  const isBad = untracked > 0 || events.some(({ endedAt }) => endedAt === undefined);
+  const { events, untracked, gaps = [] } = notification;
+  const isBad = untracked > 0 || gaps.length > 0 || events.some(({ endedAt }) => endedAt === undefined);
   const headers = {
     'Content-Type': 'text/plain; charset=utf-8',
     Title: summaryOf(notification),
     ...(isBad && { Priority: 'high', Tags: 'warning' }),
+    ...(isRecovery(notification) && { Tags: 'white_check_mark' }),
   };
   const { lines, unnamed } = plainBody(notification);
   return { url, headers, body: lines.join('\n') || headers.Title, unnamed };

@@ -3,7 +3,7 @@
 import { EVENT_STATUSES } from '#health/notify/event.ts';
 import type { EventDocument } from './notification.ts';
 
-/** Events with the same status and cause. The entry shows the details of the first. */
+/** Events with the same status and cause. The entry shows the cause of the first. */
 export type Entry = readonly [EventDocument, ...EventDocument[]];
 
 /** The names of containers and pods, times, ports and process ids. An exit code or an HTTP status is shorter. */
@@ -24,8 +24,27 @@ function rank({ status }: EventDocument): number {
   return status === 'reminder' ? EVENT_STATUSES.length : EVENT_STATUSES.indexOf(status);
 }
 
+/** Up to this many jobs that share only an exit code get an entry each. More would flood the chat. */
+const MAX_SEPARATE = 10;
+
+/** Whether the cause says nothing but the exit code, which unrelated failures share. */
+export function isBareExit(cause: string | null | undefined): boolean {
+  return /\bcontainer \S+ exited with \d+$/.test(cause ?? '');
+}
+
+export function hasOnlyExitCode({ cause, logTail, endedAt }: EventDocument): boolean {
+  return endedAt === null && logTail === undefined && isBareExit(cause);
+}
+
+function entriesOfGroup(events: readonly EventDocument[]): readonly Entry[] {
+  const [first, ...others] = events;
+  if (first === undefined) return [];
+  const isSplit = hasOnlyExitCode(first) && events.length <= MAX_SEPARATE;
+  return isSplit ? events.map((event) => [event]) : [[first, ...others]];
+}
+
 export function entriesOf(events: readonly EventDocument[]): readonly Entry[] {
   const sorted = events.toSorted((a, b) => rank(a) - rank(b));
   const groups = [...Map.groupBy(sorted, causeKey).values()];
-  return groups.flatMap(([first, ...others]): Entry[] => (first ? [[first, ...others]] : []));
+  return groups.flatMap(entriesOfGroup);
 }

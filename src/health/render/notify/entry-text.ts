@@ -2,10 +2,12 @@
 
 import { grouped } from '#core/text/plural.ts';
 import { shell } from '#core/text/shell-quote.ts';
-import type { AlertEndReason } from '#health/notify/alerts.ts';
+import { spanText } from '#core/text/span-text.ts';
+import { parseInstant } from '#core/time/instant.ts';
+import { type AlertEndReason, FLAPPING_SECONDS } from '#health/notify/alerts.ts';
 import { isPause } from '#health/notify/pauses.ts';
 import { furtherWarnings } from '#health/status/health.ts';
-import type { Entry } from './entries.ts';
+import { type Entry, hasOnlyExitCode } from './entries.ts';
 import { alertSubjectText, type EventDocument } from './notification.ts';
 
 const ENDINGS: Readonly<Record<AlertEndReason, string>> = {
@@ -29,7 +31,7 @@ const GROUP_ENDINGS: Readonly<Record<AlertEndReason, string>> = {
 /** For these reasons, the message says only that runs fail, and the cause says why. */
 const EXPLAINED_BY_CAUSE: readonly string[] = ['RunFailed', 'FailingIntermittently', 'PodCannotStart'];
 /** The Job controller gives nearly every failure this reason. */
-const USUAL_JOB_REASON = /^BackoffLimitExceeded[:;] /;
+export const USUAL_JOB_REASON = /^BackoffLimitExceeded[:;] /;
 /** An exit without a reason of its own, such as OOMKilled. */
 const PLAIN_EXIT = /^(container \S+ exited with \d+)(?:: (.+))?$/;
 
@@ -63,11 +65,25 @@ function retryCommand({ kind, name, namespace, reason, endedAt }: EventDocument)
   return isFailedBackup ? shell`minutehand run plan/${name} -n ${namespace}` : undefined;
 }
 
-function headline({ status, health, reason, since, endedAt, missed }: EventDocument): string {
+/** The whole minutes for which an ended alert's problem lasted. A flapping one has been healthy for a while. */
+function durationOf({ status, since, endedAt, flapping }: EventDocument): number {
+  const calm = flapping && status === 'recovered' ? FLAPPING_SECONDS : 0;
+  const seconds = (parseInstant(endedAt ?? since) ?? 0) - (parseInstant(since) ?? 0) - calm;
+  return 60 * Math.max(1, Math.round(seconds / 60));
+}
+
+function durationsText(events: Entry): string {
+  const sorted = events.map(durationOf).sort((a, b) => a - b);
+  const ends = [...sorted.slice(0, 1), ...sorted.slice(-1)].map(spanText);
+  return [...new Set(ends)].join(' to ');
+}
+
+function headline(event: EventDocument): string {
+  const { status, health, reason, since, missed } = event;
   if (status === 'firing') return `is ${stateText(health)}`;
   if (status === 'reminder') return `has been ${health} since ${since}`;
   const delay = missed ? '; this could not be sent earlier' : '';
-  return `${ENDINGS[status]}; it was ${health} (${reason}) from ${since} to ${endedAt}${delay}`;
+  return `${ENDINGS[status]}; it was ${health} (${reason}) for ${durationsText([event])}, from ${since}${delay}`;
 }
 
 function detailsOf(event: EventDocument): Details {
@@ -87,8 +103,21 @@ function headOf(events: Entry, named: Entry, quote: Quote): string {
   const names = named.map((event) => quote(alertSubjectText(event))).join(', ');
   if (events.length === 1) return `${names} ${headline(first)}`;
   const count = `${grouped(events.length)} schedules`;
+  if (status === 'recovered') return `${count} recovered after ${durationsText(events)}: ${names}`;
   if (status !== 'firing' && status !== 'reminder') return `${count} ${GROUP_ENDINGS[status]}: ${names}`;
-  return `${count} are ${status === 'firing' ? stateText(health) : `still ${health}`}: ${names}`;
+  const state = status === 'firing' ? stateText(health) : `still ${health}`;
+  return `${count} are ${state}${hasOnlyExitCode(first) ? ', and only their logs say why' : ''}: ${names}`;
+}
+
+/** A larger group may have no room for each job's command, so it also gets one that works for all. */
+const MAX_LOG_COMMANDS = 3;
+
+function anyLogCommand(events: Entry): string | undefined {
+  const withLogs = events.filter(({ logs }) => logs !== null);
+  if (withLogs.length <= MAX_LOG_COMMANDS) return undefined;
+  const shared = (field: 'kind' | 'namespace'): string | undefined =>
+    withLogs.every((event) => event[field] === withLogs[0]?.[field]) ? withLogs[0]?.[field] : undefined;
+  return `minutehand logs ${shared('kind')?.toLowerCase() ?? 'KIND'}/NAME -n ${shared('namespace') ?? 'NAMESPACE'}`;
 }
 
 /** @param named the events of the entry whose names fit */
@@ -99,18 +128,25 @@ export function entryText(events: Entry, named: Entry, quote: Quote): EntryText 
     text ? [prefix + quote(text)] : [];
   const line = (label: string, text: string | null | undefined): string[] => part(`\n    ${label} `, text);
   const isSingle = events.length === 1;
-  const problem = isSingle
-    ? [...part(': ', error), ...line('Cause:', cause)]
-    : line('Cause:', cause ?? error);
+  const isUnexplained = hasOnlyExitCode(event);
+  const sharedCause = isUnexplained ? [] : line('Cause:', cause ?? error);
+  const problem = isSingle ? [...part(': ', error), ...line('Cause:', cause)] : sharedCause;
+  const anyLog = line('Logs:', anyLogCommand(events));
+  const ownLogs = named.flatMap(({ logs }) => line('Log:', logs));
+  const needsOwnLogs = anyLog.length === 0 && (isUnexplained || !isSingle);
   const isFlapping = event.flapping && event.endedAt === null;
   return {
     head: headOf(events, named, quote),
-    essential: [...problem, ...furtherWarnings(event).flatMap((warning) => line('Warning:', warning))],
+    essential: [
+      ...problem,
+      ...furtherWarnings(event).flatMap((warning) => line('Warning:', warning)),
+      ...(needsOwnLogs ? ownLogs : anyLog),
+    ],
     optional: [
       ...logLines.flatMap((text) => line('|', text)),
       ...line('Retry:', retryCommand(event)),
       ...(isSingle ? line('Detail:', context) : []),
-      ...line('Log:', event.logs),
+      ...(needsOwnLogs ? [] : ownLogs.slice(0, isUnexplained ? undefined : 1)),
       ...(isFlapping ? ['\n    It is flapping, and recovers once it has been healthy for an hour.'] : []),
     ],
   };

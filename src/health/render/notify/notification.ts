@@ -1,6 +1,8 @@
+import { secondsOf } from '#core/model/gap.ts';
 import type { PushRequest } from '#core/model/push.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { grouped, plural } from '#core/text/plural.ts';
+import { spanText } from '#core/text/span-text.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { AlertEvent } from '#health/notify/event.ts';
 import type { NotificationMessage } from '#health/notify/outbox.ts';
@@ -91,7 +93,7 @@ export function untrackedText(count: number): string {
 }
 
 /** One line of ASCII, which contains no text from watched objects. */
-export function summaryOf({ events, untracked, cluster, isTest, report }: Notification): string {
+export function summaryOf({ events, untracked, gaps = [], cluster, isTest, report }: Notification): string {
   const count = (...statuses: readonly string[]) =>
     events.filter(({ status }) => statuses.includes(status)).length;
   const [firing, reminded, recovered] = [count('firing'), count('reminder'), count('recovered')];
@@ -109,6 +111,8 @@ export function summaryOf({ events, untracked, cluster, isTest, report }: Notifi
     .map(
       ([number, words], index) => `${index === 0 ? plural(number, 'schedule') : grouped(number)} ${words}`,
     );
+  const unwatched = gaps.reduce((sum, gap) => sum + secondsOf(gap), 0);
+  if (unwatched > 0) parts.unshift(`nothing was watched for ${spanText(unwatched)}`);
   const text = isTest ? 'test message' : parts.join(', ') || 'all unhealthy schedules are tracked again';
   return `Minutehand${cluster === undefined ? '' : ` (${cluster})`}: ${report?.headline ?? text}`;
 }

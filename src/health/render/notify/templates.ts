@@ -3,6 +3,7 @@
 import type { JsonObject } from '#core/object/object.ts';
 import type { AlertEvent } from '#health/notify/event.ts';
 import { plainBody } from './chat.ts';
+import { titleMark } from './marks.ts';
 import { type Notification, notificationDocument } from './notification.ts';
 
 export interface BodyTemplate {
@@ -33,7 +34,7 @@ const TEAMS: BodyTemplate = {
           body: [
             {
               type: 'RichTextBlock',
-              inlines: [{ type: 'TextRun', weight: 'Bolder', text: '{{ summary }}' }],
+              inlines: [{ type: 'TextRun', weight: 'Bolder', text: '{{ mark }}{{ summary }}' }],
             },
             { $json: TEAMS_LINES },
           ],
@@ -48,7 +49,7 @@ const TELEGRAM: BodyTemplate = {
   maxLength: 4096,
   body: {
     parse_mode: 'HTML',
-    text: `<b>{{ summary }}</b>{% if text != "" %}
+    text: `{{ mark }}<b>{{ summary }}</b>{% if text != "" %}
 <pre>{{ text | replace: "&", "&amp;" | replace: "<", "&lt;" | replace: ">", "&gt;" }}</pre>{% endif %}`,
     link_preview_options: { is_disabled: true },
   },
@@ -61,7 +62,8 @@ const DISCORD: BodyTemplate = {
   // Otherwise Discord reports success for a message that it did not save.
   query: { wait: 'true' },
   body: {
-    content: '**{{ summary }}**{% if text != "" %}\n```\n{{ text | replace: "`", "\'" }}\n```{% endif %}',
+    content:
+      '{{ mark }}**{{ summary }}**{% if text != "" %}\n```\n{{ text | replace: "`", "\'" }}\n```{% endif %}',
     allowed_mentions: { parse: [] },
     flags: SUPPRESS_EMBEDS,
   },
@@ -76,7 +78,7 @@ export function templateVariables(notification: Notification, { maxLength }: Bod
   const shard = document.shard && { ...document.shard };
   // A template fails on an undefined variable, so every event has every field.
   const events = document.events.map((event) => ({ logTail: [], warnings: [], ...event }));
-  return { ...document, shard, events, lines, text: lines.join('\n') };
+  return { ...document, shard, events, mark: titleMark(notification), lines, text: lines.join('\n') };
 }
 
 /** The events that the body leaves out. Only the variables `lines` and `text` are limited in length. */

@@ -64,13 +64,65 @@ test('schedules with one cause are one entry, whatever their containers, pods an
     failed('d', 'container d exited with 1'),
     ...['e', 'f'].map((name) => ({ ...ended('recovered'), key: { ...FIRING.key, name } })),
   ];
-  expect(slackText(of(events)).match(/^\S.*/gm).slice(1)).toEqual([
-    '2 schedules are failing: `CronJob shop/a`, `CronJob shop/b`',
-    '`CronJob shop/c` is failing: `container c exited with 137`',
-    '`CronJob shop/d` is failing: `container d exited with 1`',
-    '2 schedules recovered: `CronJob shop/e`, `CronJob shop/f`',
+  expect(slackText(of(events)).match(/^\S.*/gmu).slice(1)).toEqual([
+    '🔴 2 schedules are failing: `CronJob shop/a`, `CronJob shop/b`',
+    '🔴 `CronJob shop/c` is failing: `container c exited with 137`',
+    '🔴 `CronJob shop/d` is failing: `container d exited with 1`',
+    '✅ 2 schedules recovered after 10 min: `CronJob shop/e`, `CronJob shop/f`',
   ]);
 });
+
+describe('jobs that fail together', () => {
+  const jobs = (length: number, cause = FIRING.cause) =>
+    Array.from({ length }, (_, index) => {
+      const name = `job-${index}`;
+      return { ...FIRING, key: { ...FIRING.key, name }, cause, logs: `kubectl logs -n shop ${name}-x7k2p` };
+    });
+
+  test.each([2, 10, 14])(
+    '%i with only an exit code have no common cause, and each has its log command',
+    (count) => {
+      const text = slackText(of(jobs(count)));
+      expect(text).not.toContain('Cause:');
+      for (const { logs } of jobs(count)) expect(text).toContain(logs);
+    },
+  );
+
+  test('three with one error are one entry, with the log command of each', () => {
+    const text = slackText(of(jobs(3, 'container main exited with 1: no route to db')));
+    expect(text).toMatch(/3 schedules are failing: .*\n +Cause: `no route to db`(\n +Log: .*){3}$/);
+  });
+
+  test.each([FIRING.cause, 'container main exited with 1: no route to db'])(
+    '200 with "%s" get one command for any log',
+    (cause) => {
+      expect(slackText(of(jobs(200, cause)))).toContain('Logs: `minutehand logs cronjob/NAME -n shop`');
+    },
+  );
+});
+
+test.each([
+  ['a recovery', [{}], 'recovered; it was failing (RunFailed) for 2 h, from 2026-11-29T01:10:00Z'],
+  ['a recovery after a calm hour of a flapping job', [{ flapping: true }], 'for 1 h, from'],
+  ['two recoveries', [{}, { since: NOW - 2700 }], '2 schedules recovered after 45 min to 2 h'],
+])('%s says how long the failure lasted', (_title, changes, expected) => {
+  const events = changes.map((change) => ({ ...ended('recovered'), since: NOW - 7200, ...change }));
+  expect(slackText(of(events))).toContain(expected);
+});
+
+test.each([
+  ['an alert', of([FIRING]), '🔴', 'warning'],
+  ['a recovery', of([ended('recovered')]), '✅', 'white_check_mark'],
+  ['a deletion', of([ended('deleted')]), '➖', undefined],
+  ['a gap in the ticks', of([], { gaps: [{ from: NOW - 7200, to: NOW }] }), '⚠️', 'warning'],
+])(
+  '%s has its own mark in Slack and ntfy, and none in the summary of a webhook',
+  (_title, message, mark, tag) => {
+    expect(slackText(message).split(' ')[0]).toBe(mark);
+    expect(ntfyRequest(message, URL).headers.Tags).toBe(tag);
+    expect(JSON.parse(webhookRequest(message, URL).body).summary).toMatch(/^Minutehand[ -~]+$/);
+  },
+);
 
 test("Alertmanager gets a schedule's chosen labels, which cannot replace those that identify it", () => {
   const labels = {

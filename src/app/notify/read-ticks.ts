@@ -1,0 +1,59 @@
+import type { LeaseName } from '#app/config/parsers.ts';
+import { installationOf, type Session } from '#app/load/session.ts';
+import { leaseName } from '#app/tick/lease.ts';
+import { createdAt } from '#core/decide/stuck-run.ts';
+import { joinGaps } from '#core/model/gap.ts';
+import { gapsIn } from '#core/model/gap-annotation.ts';
+import { LAST_COMPLETED_ANNOTATION } from '#core/object/annotations.ts';
+import { keyIn } from '#core/object/key.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { LEASE } from '#core/object/resource.ts';
+import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
+import { gapsOfWeek, type Monitor } from '#health/week/week.ts';
+
+async function readInstalledShards(session: Session, { namespace, name }: LeaseName): Promise<number> {
+  const installation = await installationOf(session);
+  if (installation.state !== 'found') return 1;
+  const own = installation.config.lease;
+  return own?.namespace === namespace && own.name === name ? installation.shards : 1;
+}
+
+type TickFacts = Omit<Monitor, 'now' | 'isReadInFull'>;
+
+/** The time up to which every shard has completed a tick. */
+function lastTickOf(leases: readonly KubeObject[], shards: number): Monitor['lastTick'] {
+  const times = leases.flatMap(
+    ({ metadata }) => parseInstant(metadata.annotations?.[LAST_COMPLETED_ANNOTATION] ?? '') ?? [],
+  );
+  return times.length < shards ? 'none' : instant(Math.min(...times));
+}
+
+/** The first tick creates the Leases. Those of the history remain if a user deletes that of the ticks. */
+function firstTickOf(leases: readonly KubeObject[], { history, now }: Session): Instant | undefined {
+  const pages = [...(history?.pages?.values() ?? [])].map(({ lease }) => lease);
+  const times = [...leases, ...pages].flatMap((lease) => createdAt(lease) ?? []);
+  const first = Math.min(...times);
+  return first <= now ? instant(first) : undefined;
+}
+
+/**
+ * Reads what the Leases of the ticks have recorded.
+ * @param shards default: those of the installation
+ */
+export async function readTicks(session: Session, shards: number | undefined): Promise<TickFacts> {
+  const { ref, store, history, now } = session;
+  if (ref.kind !== 'cluster' || history === undefined) return { lastTick: 'unrecorded', gaps: [], stops: [] };
+  const count = shards ?? (await readInstalledShards(session, history.lease));
+  const reads = await Promise.all(
+    Array.from({ length: count }, (_, index) => {
+      const { namespace, name } = leaseName(history.lease, count > 1 ? { index, count } : undefined);
+      return store.get(LEASE, keyIn(LEASE, namespace, name));
+    }),
+  );
+  const leases = reads.flatMap((read) => (read.state === 'found' ? [read.object] : []));
+  return {
+    lastTick: reads.some(({ state }) => state === 'failed') ? 'unreadable' : lastTickOf(leases, count),
+    installedAt: firstTickOf(leases, session),
+    ...gapsOfWeek(joinGaps(leases.flatMap(gapsIn)), now),
+  };
+}

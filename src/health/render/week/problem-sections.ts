@@ -1,0 +1,109 @@
+/** Words the problems of a week: what is broken now, outages, lost slots, and the failures that have ended. */
+
+import { secondsOf } from '#core/model/gap.ts';
+import { grouped, plural } from '#core/text/plural.ts';
+import { spanText } from '#core/text/span-text.ts';
+import { isBareExit } from '#health/render/notify/entries.ts';
+import type { Quote } from '#health/render/notify/entry-text.ts';
+import { hasLostSlots, totalHarm } from '#health/week/incidents.ts';
+import { groupIncidents, type Outage, type ScheduleIncident } from '#health/week/outages.ts';
+import type { ScheduleWeek } from '#health/week/schedule-week.ts';
+import type { Week } from '#health/week/week.ts';
+import { escapeText } from '#render/text/escape-text.ts';
+import { type Line, linesOf, type Section } from './fit-sections.ts';
+import { briefCause, clockOf, dayOf, details, firstFew, harmFacts, minuteOf, nameOf } from './words.ts';
+
+const OUTAGE_NAMES = 3;
+const ENDED_NAMES = 5;
+
+/** The incidents of one schedule, oldest first. */
+interface Affected {
+  readonly schedule: ScheduleWeek;
+  readonly incidents: readonly ScheduleIncident[];
+}
+
+function bySchedule(incidents: readonly ScheduleIncident[]): readonly Affected[] {
+  const groups = Map.groupBy(incidents, ({ schedule }) => schedule);
+  return [...groups].map(([schedule, incidents]) => ({ schedule, incidents }));
+}
+
+function openLine(schedule: ScheduleWeek, quote: Quote): Line {
+  const { health, problem, counts, causes } = schedule;
+  const facts = [`${health} now`, ...harmFacts(counts), `${grouped(counts.succeeded)} succeeded`];
+  const current = [problem?.message, briefCause(problem?.cause)].filter(Boolean).join(': ');
+  const isKnown = (cause: string): boolean => problem?.cause !== undefined && cause.includes(problem.cause);
+  const earlier = (all: readonly string[]): readonly (string | undefined)[] =>
+    all.filter((cause) => !isKnown(cause)).map(briefCause);
+  return [
+    `${nameOf(schedule, quote)}: ${facts.join(', ')}`,
+    ...details('Now', [current], quote),
+    ...(problem?.logs ? [`\n    Log: ${quote(escapeText(problem.logs))}`] : []),
+    ...details('Cause', earlier(causes.failed), quote),
+    ...details('Lost', earlier(causes.lost), quote),
+  ];
+}
+
+function lostLine({ schedule, incidents }: Affected, quote: Quote): Line {
+  const latest = incidents.findLast(hasLostSlots);
+  const facts = harmFacts(totalHarm(incidents)).join(', ');
+  const day = latest ? `, last on ${dayOf(latest.last)}` : '';
+  return [
+    `${nameOf(schedule, quote)}: ${facts}${day}`,
+    ...details('Cause', [briefCause(latest?.cause)], quote),
+  ];
+}
+
+function periodText({ from, to }: Outage): string {
+  if (from === to) return `on ${dayOf(from)} at ${clockOf(from)}`;
+  if (dayOf(from) === dayOf(to)) return `on ${dayOf(from)} from ${clockOf(from)} to ${clockOf(to)}`;
+  return `from ${minuteOf(from)} to ${minuteOf(to)}`;
+}
+
+function outageLine(outage: Outage, quote: Quote): Line {
+  const { isGap, cause, incidents } = outage;
+  const period = periodText(outage);
+  const head = isGap
+    ? `Nothing was watched for ${spanText(secondsOf(outage))}, ${period}`
+    : `Outage ${period}`;
+  if (incidents.length === 0) return [`${head}.`];
+  const records = bySchedule(incidents);
+  const names = records.slice(0, OUTAGE_NAMES).map(({ schedule }) => nameOf(schedule, quote));
+  return [
+    `${head}: ${harmFacts(totalHarm(incidents)).join(', ')} in ${plural(records.length, 'schedule')}`,
+    `\n    ${firstFew(names, OUTAGE_NAMES, records.length)}`,
+    ...details('Cause', isBareExit(cause) ? [] : [briefCause(cause)], quote),
+  ];
+}
+
+/** One line, whatever the number of schedules. */
+function endedSection(records: readonly Affected[], quote: Quote): Section {
+  const line = (): Line => {
+    const names = records.slice(0, ENDED_NAMES).map(({ schedule, incidents }) => {
+      return `${nameOf(schedule, quote)} (${plural(totalHarm(incidents).failed, 'run')})`;
+    });
+    return [`Failures that have ended: ${firstFew(names, ENDED_NAMES, records.length)}`];
+  };
+  const { length } = records;
+  return { label: 'with ended failures', rank: 'rest', count: length, perLine: length, line };
+}
+
+export function problemSections({ schedules, gaps }: Week, quote: Quote): readonly Section[] {
+  const open = schedules.filter(({ problem }) => problem !== undefined);
+  const { outages, others } = groupIncidents(schedules, gaps);
+  const ended = bySchedule(others).filter(({ schedule }) => schedule.problem === undefined);
+  const hasLost = ({ incidents }: Affected): boolean => incidents.some(hasLostSlots);
+  const ofGaps = outages.filter(({ isGap }) => isGap);
+  const ofJobs = outages.filter(({ isGap }) => !isGap);
+  return [
+    linesOf(ofGaps.length === 1 ? 'gap' : 'gaps', 'urgent', ofGaps, (outage) => outageLine(outage, quote)),
+    linesOf('with problems', 'urgent', open, (schedule) => openLine(schedule, quote)),
+    linesOf('with lost slots', 'urgent', ended.filter(hasLost), (record) => lostLine(record, quote)),
+    linesOf(ofJobs.length === 1 ? 'outage' : 'outages', 'rest', ofJobs, (outage) =>
+      outageLine(outage, quote),
+    ),
+    endedSection(
+      ended.filter((record) => !hasLost(record)),
+      quote,
+    ),
+  ];
+}

@@ -1,0 +1,199 @@
+/** Renders the weekly summary. */
+
+import { secondsOf } from '#core/model/gap.ts';
+import { grouped, plural } from '#core/text/plural.ts';
+import { spanText } from '#core/text/span-text.ts';
+import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import { sizeOf } from '#health/render/notify/chat.ts';
+import type { Quote } from '#health/render/notify/entry-text.ts';
+import { inert, type Report } from '#health/render/notify/notification.ts';
+import { PAUSES, type ScheduleWeek } from '#health/week/schedule-week.ts';
+import { hasProblem, hasRecentTick, isIncomplete, lateStartOf, type Week } from '#health/week/week.ts';
+import { escapeText } from '#render/text/escape-text.ts';
+import { fitSections, type Line, linesOf, type Section } from './fit-sections.ts';
+import { problemSections } from './problem-sections.ts';
+import { counted, dayOf, details, firstFew, minuteOf, nameOf } from './words.ts';
+
+/** The names in one line, such as that of the suspended schedules. */
+const MAX_NAMES = 10;
+const MAX_STOPS = 8;
+/** A footer that names every section is this much longer than that of an alert. */
+const FOOTER_BYTES = 150;
+
+function testLine(schedule: ScheduleWeek, quote: Quote): Line {
+  const name = nameOf(schedule, quote);
+  const { newest, failed = 0 } = schedule.tests ?? {};
+  const failures = failed > 0 ? `; ${plural(failed, 'restore test')} failed in the week` : '';
+  if (newest === undefined) return [name + failures];
+  const backup = quote(inert(escapeText(newest.backup)));
+  const result = `${newest.result.toLowerCase()} its restore test on ${dayOf(newest.completedAt)}`;
+  const causes = details('Cause', newest.result === 'Failed' ? [newest.message] : [], quote);
+  return [`${name}: ${backup} ${result}${failures}`, ...causes];
+}
+
+function coverageText({ coverage, recordedSince, counts }: ScheduleWeek): string {
+  if (coverage !== 'partial') return coverage;
+  if (recordedSince !== undefined) return `from ${dayOf(recordedSince)}`;
+  return `${plural(counts.unknown, 'slot')} unknown`;
+}
+
+function skipLine(schedule: ScheduleWeek, quote: Quote): Line {
+  const head = `${nameOf(schedule, quote)}: ${plural(schedule.counts.skipped, 'slot')} skipped`;
+  return [head, ...details('Cause', schedule.causes.skipped, quote)];
+}
+
+/** Lists the names after a heading, several in a line. */
+function nameList(
+  label: string,
+  rank: Section['rank'],
+  schedules: readonly ScheduleWeek[],
+  textOf: (schedule: ScheduleWeek) => string,
+): Section {
+  const heading = label.charAt(0).toUpperCase() + label.slice(1);
+  const line: Section['line'] = (start, end) => [
+    `${heading}: ${schedules.slice(start, end).map(textOf).join(', ')}`,
+  ];
+  return { label, rank, count: schedules.length, perLine: MAX_NAMES, line };
+}
+
+/** The schedules with an incomplete history, except those whose history only lacks the time before the installation. */
+function incompleteSchedules(week: Week): readonly ScheduleWeek[] {
+  const start = lateStartOf(week);
+  const lacksOnlyStart = ({ coverage, recordedSince, counts }: ScheduleWeek): boolean =>
+    coverage === 'partial' && counts.unknown === 0 && isShortlyAfter(recordedSince, start);
+  return week.schedules.filter((one) => isIncomplete(one) && !lacksOnlyStart(one));
+}
+
+/** The first ticks may take some minutes to begin every history. */
+function isShortlyAfter(time: Instant | undefined, start: Instant | undefined): boolean {
+  return time !== undefined && start !== undefined && time - start <= 3600;
+}
+
+/** Worst first. Passed restore tests come last among the backups, because they can fill a message. */
+function sectionsOf(week: Week, quote: Quote): readonly Section[] {
+  const name = (schedule: ScheduleWeek): string => nameOf(schedule, quote);
+  const { plans = [], jobs = [] } = Object.groupBy(week.schedules, ({ tests }) => (tests ? 'plans' : 'jobs'));
+  const {
+    failed = [],
+    passed = [],
+    untested = [],
+  } = Object.groupBy(plans, ({ tests }) => {
+    if (tests?.failed || tests?.newest?.result === 'Failed') return 'failed';
+    return tests?.newest ? 'passed' : 'untested';
+  });
+  const paused = (rank: Section['rank'], schedules: readonly ScheduleWeek[]): readonly Section[] =>
+    PAUSES.map((pause) =>
+      nameList(
+        pause,
+        rank,
+        schedules.filter((one) => one.pause === pause),
+        name,
+      ),
+    );
+  const skipping = week.schedules.filter(({ causes }) => causes.skipped.length > 0);
+  const unrecorded = week.schedules.filter(({ coverage }) => coverage === 'unrecorded');
+  return [
+    ...problemSections(week, quote),
+    linesOf('with failed tests', 'backups', failed, (one) => testLine(one, quote)),
+    ...paused('backups', plans),
+    linesOf('tested', 'backups', passed, (one) => testLine(one, quote)),
+    nameList('without a restore test', 'backups', untested, name),
+    ...paused('rest', jobs),
+    nameList(
+      'incomplete history',
+      'rest',
+      incompleteSchedules(week),
+      (one) => `${name(one)} (${coverageText(one)})`,
+    ),
+    linesOf('with skips', 'rest', skipping, (one) => skipLine(one, quote)),
+    nameList('outcomes not recorded', 'rest', unrecorded, name),
+  ];
+}
+
+function totalsText({ schedules, counts }: Week): string {
+  if (schedules.length === 0) return 'There are no schedules to report here.';
+  const parts = [
+    plural(counts.succeeded, 'run succeeded', 'runs succeeded'),
+    ...counted(counts.failed, 'failed', 'failed'),
+    ...counted(counts.lost, 'slot lost', 'slots lost'),
+    ...counted(counts.skipped + counts.missed - counts.lost, 'slot skipped', 'slots skipped'),
+    ...counted(counts.running, 'still running', 'still running'),
+    ...counted(counts.unknown, 'unknown', 'unknown'),
+  ];
+  const failures = counts.manualFailed > 0 ? ` (${grouped(counts.manualFailed)} failed)` : '';
+  const manual = counts.manual > 0 ? ` Also ${plural(counts.manual, 'manual run')}${failures}.` : '';
+  return `${plural(schedules.length, 'schedule')}: ${parts.join(', ')}.${manual}`;
+}
+
+function tickText(week: Week): string {
+  const { lastTick } = week;
+  if (lastTick === 'none') return 'No successful tick is recorded.';
+  if (lastTick === 'unreadable') return 'The time of the last successful tick could not be read.';
+  if (lastTick === 'unrecorded') return 'A state directory does not record the last successful tick.';
+  const text = `Last successful tick: ${formatInstant(lastTick)}.`;
+  return hasRecentTick(week) ? text : `${text} Ticks have stopped or are failing.`;
+}
+
+function stopsText({ stops }: Week): string {
+  const texts = stops.map(
+    (stop) => `${minuteOf(stop.from).slice(5)} (${Math.round(secondsOf(stop) / 3600)} h)`,
+  );
+  return `Routine stops, whose slots count as skipped: ${firstFew(texts, MAX_STOPS)}.`;
+}
+
+function openingLines(week: Week): readonly string[] {
+  const start = lateStartOf(week);
+  const incomplete = incompleteSchedules(week).length;
+  const lines = [
+    totalsText(week),
+    tickText(week),
+    start && `Minutehand was installed on ${minuteOf(start)} UTC, so it did not watch the whole week.`,
+    week.stops.length > 0 && stopsText(week),
+    !week.isReadInFull && 'Some schedules or their history could not be read, so the counts may be too low.',
+    incomplete > 0 && `The history of ${plural(incomplete, 'schedule')} does not cover the whole week.`,
+  ];
+  return lines.filter((line) => typeof line === 'string');
+}
+
+/** The footer is not within `bytes`. */
+function weekLines(week: Week, quote: Quote, bytes: number): readonly string[] {
+  const opening = openingLines(week);
+  const advice = `For each run and its cause, run ${quote('minutehand status -A --history')}.`;
+  const closing = week.verdict === 'problems' ? [advice] : [];
+  const left = bytes - FOOTER_BYTES - sizeOf([...opening, ...closing].join('\n'));
+  return [...opening, ...fitSections(sectionsOf(week, quote), left), ...closing];
+}
+
+function problemsText({ schedules }: Week): string {
+  const open = schedules.filter(({ problem }) => problem !== undefined).length;
+  if (open > 0) return `${plural(open, 'schedule needs', 'schedules need')} attention now`;
+  return `${plural(schedules.filter(hasProblem).length, 'schedule')} had problems, and none is open`;
+}
+
+function incompleteText(week: Week): string {
+  const seconds = week.gaps.reduce((sum, gap) => sum + secondsOf(gap), 0);
+  if (seconds > 0) return `nothing was watched for ${spanText(seconds)}`;
+  const isOnlyNew = hasRecentTick(week) && week.isReadInFull && incompleteSchedules(week).length === 0;
+  const start = isOnlyNew ? lateStartOf(week) : undefined;
+  return start === undefined ? 'the record is incomplete' : `watched only since ${dayOf(start)}`;
+}
+
+function verdictText(week: Week): string {
+  switch (week.verdict) {
+    case 'problems':
+      return problemsText(week);
+    case 'incomplete':
+      return incompleteText(week);
+    case 'idle':
+      return 'no runs';
+    case 'good':
+      return 'a good week';
+  }
+}
+
+export function weekReport(week: Week): Report {
+  return {
+    headline: `${dayOf(week.from)} to ${dayOf(instant(week.to - 1))} UTC, ${verdictText(week)}`,
+    lines: (quote, bytes) => weekLines(week, quote, bytes),
+  };
+}

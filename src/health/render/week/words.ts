@@ -1,0 +1,58 @@
+/** The words that the lines of the weekly summary share. */
+
+import { plural } from '#core/text/plural.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { type Quote, USUAL_JOB_REASON } from '#health/render/notify/entry-text.ts';
+import { inert } from '#health/render/notify/notification.ts';
+import type { Harm } from '#health/week/incidents.ts';
+import type { ScheduleWeek } from '#health/week/schedule-week.ts';
+import { escapeText } from '#render/text/escape-text.ts';
+import { maskedText } from '#render/text/masked-text.ts';
+
+export function dayOf(time: Instant): string {
+  return formatInstant(time).slice(0, 10);
+}
+
+export function clockOf(time: Instant): string {
+  return formatInstant(time).slice(11, 16);
+}
+
+export function minuteOf(time: Instant): string {
+  return `${dayOf(time)} ${clockOf(time)}`;
+}
+
+/** Masking would mistake generated names for secrets. */
+export function nameOf({ key: { kind, namespace, name }, isMuted }: ScheduleWeek, quote: Quote): string {
+  const text = quote(inert(escapeText(`${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`)));
+  return isMuted ? `${text} (muted)` : text;
+}
+
+export function details(
+  label: string,
+  texts: readonly (string | undefined)[],
+  quote: Quote,
+): readonly string[] {
+  return texts.flatMap((text) => (text ? `\n    ${label}: ${quote(inert(maskedText(text)))}` : []));
+}
+
+export function briefCause(cause: string | undefined): string | undefined {
+  return cause?.replace(USUAL_JOB_REASON, '');
+}
+
+export function counted(count: number, one: string, many: string): readonly string[] {
+  return count === 0 ? [] : [plural(count, one, many)];
+}
+
+export function harmFacts({ failed, lost, stuck }: Harm): readonly string[] {
+  return [
+    ...counted(failed, 'run failed', 'runs failed'),
+    ...counted(lost, 'slot lost', 'slots lost'),
+    ...counted(stuck, 'run stuck', 'runs stuck'),
+  ];
+}
+
+/** Lists the first few texts, and counts the others. */
+export function firstFew(texts: readonly string[], limit: number, total = texts.length): string {
+  const shown = texts.slice(0, limit).join(', ');
+  return total > limit ? `${shown} and ${plural(total - limit, 'more', 'more')}` : shown;
+}

@@ -1,0 +1,78 @@
+/** Finds the stretches in which a schedule had no timely success. */
+
+import type { Instant } from '#core/time/instant.ts';
+import { type SlotRecord, wasStuck } from '#health/history/records.ts';
+import { HAD_NO_SUCCESS } from '#health/status/first-wait.ts';
+import { FOR_TOO_LONG } from '#health/status/health.ts';
+import { splitLogs } from '#kubernetes/pods/pod-cause.ts';
+
+/** `stuck` counts the runs that succeeded long after their following slot, because they were stuck. */
+export type Harm = Readonly<Record<'failed' | 'lost' | 'stuck', number>>;
+
+export interface Incident extends Harm {
+  /** The first and the last slot that failed, was lost or was stuck. */
+  readonly first: Instant;
+  readonly last: Instant;
+  /** The slot of the next success, if the week has one. */
+  readonly recoveredAt: Instant | undefined;
+  readonly cause: string | undefined;
+}
+
+/** Whether the slot was missed, or skipped behind a first without a success or a stuck member of its group. */
+export function isLost({ outcome, cause = '' }: SlotRecord): boolean {
+  if (outcome !== 'skipped') return outcome === 'missed';
+  return cause.includes(HAD_NO_SUCCESS) || cause.endsWith(FOR_TOO_LONG);
+}
+
+export function isStuckSuccess(record: SlotRecord): boolean {
+  return record.outcome === 'succeeded' && wasStuck(record);
+}
+
+function harmOf(record: SlotRecord): Harm {
+  const { outcome, count } = record;
+  return {
+    failed: outcome === 'failed' ? count : 0,
+    lost: isLost(record) ? count : 0,
+    stuck: isStuckSuccess(record) ? count : 0,
+  };
+}
+
+export function totalHarm(parts: readonly Harm[]): Harm {
+  const sum = (name: keyof Harm): number => parts.reduce((total, part) => total + part[name], 0);
+  return { failed: sum('failed'), lost: sum('lost'), stuck: sum('stuck') };
+}
+
+export function hasHarm({ failed, lost, stuck }: Harm): boolean {
+  return failed + lost + stuck > 0;
+}
+
+/** A run that is stuck beyond its following slot is as good as lost. */
+export function hasLostSlots({ lost, stuck }: Harm): boolean {
+  return lost + stuck > 0;
+}
+
+function incidentOf(records: readonly SlotRecord[], recoveredAt: Instant | undefined): readonly Incident[] {
+  const [oldest] = records;
+  const newest = records.at(-1);
+  if (oldest === undefined || newest === undefined) return [];
+  const cause = records.findLast((one) => one.cause)?.cause;
+  const harm = totalHarm(records.map(harmOf));
+  // The pod that a logs command names is gone within days.
+  return [
+    { ...harm, first: oldest.slot, last: newest.last, recoveredAt, cause: cause && splitLogs(cause).text },
+  ];
+}
+
+/** @param records the scheduled slots of one series, oldest first */
+export function findIncidents(records: readonly SlotRecord[]): readonly Incident[] {
+  const incidents: Incident[] = [];
+  let harmful: SlotRecord[] = [];
+  for (const record of records) {
+    if (hasHarm(harmOf(record))) harmful.push(record);
+    else if (record.outcome === 'succeeded') {
+      incidents.push(...incidentOf(harmful, record.slot));
+      harmful = [];
+    }
+  }
+  return [...incidents, ...incidentOf(harmful, undefined)];
+}

@@ -1,0 +1,56 @@
+/** Takes what a cluster's routine stops have cost out of a schedule's problems. */
+
+import { firstAfter } from '#core/slot/search.ts';
+import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
+import { type Instant, instant } from '#core/time/instant.ts';
+import { type SlotRecord, wasStuck } from '#health/history/records.ts';
+import { isFarOverdue } from '#health/history/stuck-runs.ts';
+import { type Period, partWithin, sharedSeconds } from './period.ts';
+
+export const IN_ROUTINE_STOP = 'the cluster had a routine stop';
+
+/** Nodes leave and return some minutes apart from the last and the first tick. */
+const MARGIN_SECONDS = 900;
+
+/** Whether the stop explains the outcome. A run that found no node fails only by its deadline. */
+function isExplained({ outcome, cause = '' }: SlotRecord): boolean {
+  if (outcome === 'failed') return cause.startsWith('DeadlineExceeded');
+  return outcome !== 'succeeded' && outcome !== 'running';
+}
+
+function splitAt(record: SlotRecord, stop: Period, timing: Timing | undefined): readonly SlotRecord[] {
+  const from = instant(stop.from - MARGIN_SECONDS);
+  const to = instant(stop.to + MARGIN_SECONDS);
+  const inside = partWithin(record, { from, to }, timing);
+  if (inside.length === 0) return [record];
+  return [
+    ...partWithin(record, { from: record.slot, to: from }, timing),
+    ...inside.map((one): SlotRecord => ({ ...one, outcome: 'skipped', cause: IN_ROUTINE_STOP })),
+    ...partWithin(record, { from: to, to: instant(record.last + 1) }, timing),
+  ];
+}
+
+/** A run that has waited through a stop counts as stuck only if it was too late even without that time. */
+function withoutWait(record: SlotRecord, stops: readonly Period[], timing: Timing | undefined): SlotRecord {
+  const { slot, startedAt = slot, seconds = 0 } = record;
+  const run = { from: startedAt, to: instant(startedAt + seconds) };
+  const waited = stops.reduce((sum, stop) => sum + sharedSeconds(run, stop), 0);
+  const next = (after: Instant): Instant | undefined =>
+    timing && firstAfter(withoutLowerBound(timing), after);
+  return isFarOverdue(slot, seconds - waited, next) ? record : { ...record, cause: undefined };
+}
+
+/** Counts the slots that the stops have cost as skipped. */
+export function withRoutineStops(
+  record: SlotRecord,
+  stops: readonly Period[],
+  timing: Timing | undefined,
+): readonly SlotRecord[] {
+  if (stops.length === 0 || record.isManual) return [record];
+  if (record.outcome === 'succeeded' && wasStuck(record)) return [withoutWait(record, stops, timing)];
+  if (!isExplained(record)) return [record];
+  return stops.reduce<readonly SlotRecord[]>(
+    (parts, stop) => parts.flatMap((part) => splitAt(part, stop, timing)),
+    [record],
+  );
+}
