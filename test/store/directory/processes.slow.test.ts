@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { chmod, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { execPath, getuid, pid } from 'node:process';
+import { execPath, pid } from 'node:process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
@@ -12,8 +12,6 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { isHolderDead, newLockHolderId } from '#store/directory/files/holder.ts';
 import { runTick } from './process/run-tick.ts';
-
-const NOBODY = 65_534;
 
 function script(name: string): string {
   return fileURLToPath(new URL(`./process/${name}`, import.meta.url));
@@ -132,8 +130,7 @@ describe('a tick killed with SIGKILL', () => {
 
 describe('without write permission', () => {
   async function prepareAsNobody(state: string): Promise<{ prepared: unknown; listing: unknown }> {
-    const user = getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : {};
-    const { stdout } = await promisify(execFile)(execPath, [script('prepare-child.ts'), state], user);
+    const { stdout } = await promisify(execFile)(execPath, [script('prepare-child.ts'), state]);
     return JSON.parse(stdout);
   }
 

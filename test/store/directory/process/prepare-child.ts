@@ -1,8 +1,17 @@
-import { argv, stdout } from 'node:process';
+import { argv, getuid, setgid, setgroups, setuid, stdout } from 'node:process';
 import { instant } from '#core/time/instant.ts';
 import { newLockHolderId } from '#store/directory/files/holder.ts';
 import { openDirectoryStore } from '#store/directory/open-directory-store.ts';
 import { CRON_JOB, cronJob } from '#test/store/fixtures.ts';
+
+const NOBODY = 65_534;
+
+// Root may write anywhere. The user changes only after the imports, because it may be unable to enter the checkout.
+if (getuid?.() === 0) {
+  setgroups([]);
+  setgid(NOBODY);
+  setuid(NOBODY);
+}
 
 /** Prepares a state directory, lists CronJobs and prints both results as JSON. */
 const store = await openDirectoryStore({
