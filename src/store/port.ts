@@ -52,7 +52,7 @@ export type LogResult =
 
 export interface LogRequest {
   readonly tailLines?: number | undefined;
-  readonly sinceSeconds?: number | undefined;
+  readonly since?: Instant | undefined;
   /** Continues until the container ends. */
   readonly follow: boolean;
   readonly signal: AbortSignal;
@@ -122,7 +122,7 @@ export interface Store {
   listLabelled(reference: LabelledReference): Promise<Listing>;
   /** Reads the end of a container's log, unmasked. Only the cluster store implements it. */
   readLog?(log: ContainerLog, timeoutMs: number): Promise<LogResult>;
-  /** Reads a log of any length, unmasked. The result has no text. Only the cluster store implements it. */
+  /** Reads a log of any length, unmasked and with timestamps. The result has no text. Only the cluster store implements it. */
   streamLog?(log: ContainerLog, request: LogRequest): Promise<LogResult>;
   /**
    * Creates an object and never modifies an existing one. The status in the body is dropped, unless the CRD

@@ -11,7 +11,7 @@ import { sharedBundle } from '#test/support/build-bundle.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 // biome-ignore lint/style/noRestrictedImports: the package entry has no subpath import
 import { clusterStore, createMinutehand } from '../../src/index.ts';
-import { setLog } from './health/container-logs.ts';
+import { STAMP, setLog } from './health/container-logs.ts';
 import { container } from './health/cron-job.ts';
 import {
   crashed,
@@ -139,15 +139,19 @@ describeOnServer(
       const first = await request(0);
       expect(first.query.get('follow')).toBe('true');
       const euro = Buffer.from('1 €\n');
-      first.response.write(Buffer.concat([Buffer.from('start\n'), euro.subarray(0, 3)]));
+      first.response.write(Buffer.concat([Buffer.from(`${STAMP}start\n${STAMP}`), euro.subarray(0, 3)]));
       await site.until('the first line arrives', async () => texts.length === 1);
       first.response.write(euro.subarray(3));
       await site.until('the second line arrives', async () => texts.length === 2);
       first.response.destroy();
 
       const second = await request(1);
-      expect(Number(second.query.get('sinceSeconds'))).toBeGreaterThan(0);
-      second.response.end('failed');
+      expect(second.query.get('sinceTime')).toBe('2027-03-02T03:00:04Z');
+      const name = { namespace: 'follow', pod: pod.metadata.name, container: 'work' };
+      await setLog(site.server, name, 'start\n1 €\nfailed');
+      second.response.end(
+        `${STAMP}start\n${STAMP}1 €\nfailed to create fsnotify watcher: too many open files`,
+      );
       await endContainer(site, pod, 1);
       await untilJob(site, job, 'counts the failure', ({ status }) => status.failed);
       await report(site, await nextPod(site, job), { work: printed('done\n') });

@@ -1,12 +1,13 @@
-/** Reads each attempt of each container once, and passes on its lines. */
+/** Reads each attempt of each container to its end, and passes on its lines. */
 
 import type { Session } from '#app/load/session.ts';
 import type { Optional } from '#app/options.ts';
 import { type Notice, notice } from '#app/result.ts';
-import { lineReader, MASKED } from '#core/mask/log-lines.ts';
+import { MASKED } from '#core/mask/log-lines.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import type { AttemptLog } from '#kubernetes/pods/pod-logs.ts';
 import type { LogResult } from '#store/port.ts';
+import { type LogReader, logReader } from './log-reader.ts';
 
 export interface LogLine {
   readonly pod: string;
@@ -28,14 +29,14 @@ export type LogOptions = Optional<{
   onLines: (lines: readonly LogLine[]) => unknown;
 }>;
 
-/** A pod's status shows the end of a container well within this time. */
-const STATUS_LAG_MS = 15_000;
-
 interface Reading {
+  readonly log: AttemptLog;
+  readonly reader: LogReader;
   done: Promise<void>;
+  isOpen: boolean;
+  /** No further request can give a line. */
+  isFinal: boolean;
   result?: LogResult;
-  endedAt?: number;
-  lastPieceAt?: number;
 }
 
 export function kubectlLogs({ namespace, pod, container, isPrevious }: AttemptLog): string {
@@ -43,8 +44,12 @@ export function kubectlLogs({ namespace, pod, container, isPrevious }: AttemptLo
   return isPrevious ? `${command} --previous` : command;
 }
 
-function problemText({ pod, container }: AttemptLog, result: LogResult): string | undefined {
-  const log = `the log of the container ${container} in the pod ${pod}`;
+function logText({ pod, container }: AttemptLog): string {
+  return `the log of the container ${container} in the pod ${pod}`;
+}
+
+function problemText(attempt: AttemptLog, result: LogResult): string | undefined {
+  const log = logText(attempt);
   switch (result.state) {
     case 'read':
       return undefined;
@@ -67,60 +72,86 @@ export function logPrinter({ store, ports }: Session, options: LogOptions, say: 
   let firstMasked: AttemptLog | undefined;
   let lineCount = 0;
 
-  async function read(log: AttemptLog, label: string, reading: Reading, tailLines: number | undefined) {
+  const isCancelled = (): boolean => cancel.signal.aborted || ports.isStopped();
+
+  function startReading(
+    log: AttemptLog,
+    label: string,
+    tail: number | undefined,
+    earlier?: Reading,
+  ): Reading {
     const { pod, container } = log;
-    const reader = lineReader();
     const emit = async (texts: readonly string[]): Promise<void> => {
+      if (ports.isStopped()) cancel.abort();
       if (texts.some((text) => text.includes(MASKED))) firstMasked ??= log;
       lineCount += texts.length;
       if (texts.length > 0) await options.onLines?.(texts.map((text) => ({ pod, container, label, text })));
     };
-    const onPiece = (piece: string): Promise<void> => {
-      reading.lastPieceAt = ports.clock();
-      if (ports.isStopped()) cancel.abort();
-      return emit(reader.push(piece));
-    };
-    const { lastPieceAt } = reading;
-    const sinceSeconds = lastPieceAt && Math.floor((ports.clock() - lastPieceAt) / 1000) + 1;
-    if (sinceSeconds) say(notice(`reading the log of ${container} again; some lines may repeat`));
-    const part = sinceSeconds ? { sinceSeconds } : { tailLines };
-    const follow = options.follow === true && log.isRunning;
-    const result = await store.streamLog?.(log, { ...part, follow, signal: cancel.signal, onPiece });
-    await emit(reader.end());
-    Object.assign(reading, { result, endedAt: ports.clock() });
-    const problem = result && problemText(log, result);
-    if (problem === undefined || cancel.signal.aborted || ports.isStopped()) return;
+    const reader = logReader({ store, signal: cancel.signal, tail, earlier: earlier?.reader, emit });
+    return { log, reader, done: Promise.resolve(), isOpen: false, isFinal: false };
+  }
+
+  function report(log: AttemptLog, result: LogResult, follow: boolean): void {
+    const problem = problemText(log, result);
+    if (problem === undefined || isCancelled()) return;
+    if (follow && result.state === 'failed') {
+      say(notice(`${logText(log)} was interrupted, and is read again: ${result.message}`));
+      return;
+    }
     problems.push(problem);
     say(notice(problem, 'warning'));
   }
 
-  /** A proxy may close a connection that is quiet for long, with or without an error. */
-  function isInterrupted(log: AttemptLog, { result, endedAt = Infinity }: Reading): boolean {
-    if (result?.state === 'failed') return true;
-    return result?.state === 'read' && log.isRunning && ports.clock() - endedAt > STATUS_LAG_MS;
+  /** The kubelet or a proxy may end a followed log early and without an error, so only a plain read is final. */
+  async function read(reading: Reading, log: AttemptLog, follow: boolean): Promise<void> {
+    const hadEnded = reading.result?.state === 'read';
+    reading.isOpen = true;
+    const result = await reading.reader.read(log, follow);
+    const mayHaveMore = result.state === 'failed' || (result.state === 'read' && follow);
+    Object.assign(reading, { result, isOpen: false, isFinal: !options.follow || !mayHaveMore });
+    if (reading.isFinal) await reading.reader.close();
+    // A time to live of 0 removes the pod just after its log has ended.
+    if (!hadEnded || result.state !== 'gone') report(log, result, follow);
+  }
+
+  /** Reads the rest for the last time. */
+  async function complete(reading: Reading, log: AttemptLog): Promise<void> {
+    await reading.done;
+    if (!reading.isFinal && !isCancelled()) await read(reading, log, false);
+    await reading.reader.close();
+  }
+
+  /** Completes the container's earlier attempt before it starts another. */
+  async function readingOf(log: AttemptLog, label: string, tail: number | undefined): Promise<Reading> {
+    const id = `${log.pod} ${log.container}`;
+    const known = readings.get(id);
+    if (known?.log.restarts === log.restarts) return known;
+    // An open request ends soon, unless it was so late that it has got the new attempt.
+    if (known?.isOpen && log.isRunning) return known;
+    if (known !== undefined) await complete(known, { ...known.log, isPrevious: true });
+    const reading = startReading(log, label, tail, known);
+    readings.set(id, reading);
+    return reading;
   }
 
   /** Returns at once if it follows a running container, because others may run at the same time. */
-  async function print(log: AttemptLog, label: string, tailLines: number | undefined): Promise<void> {
-    const id = `${log.pod} ${log.container} ${log.restarts}`;
-    const known = readings.get(id);
+  async function print(log: AttemptLog, label: string, tail: number | undefined): Promise<void> {
+    const reading = await readingOf(log, label, tail);
+    if (reading.log.restarts !== log.restarts) return;
     // The lines of a container that has ended come before those of the next.
-    if (known !== undefined && !log.isRunning) await known.done;
-    if (known !== undefined && !isInterrupted(log, known)) return;
-    const reading: Reading = {
-      done: Promise.resolve(),
-      ...(known?.lastPieceAt && { lastPieceAt: known.lastPieceAt }),
-    };
-    readings.set(id, reading);
-    reading.done = read(log, label, reading, tailLines);
-    if (options.follow && log.isRunning) reading.done.catch(() => cancel.abort());
+    if (!log.isRunning) await reading.done;
+    if (reading.isOpen || reading.isFinal) return;
+    const follow = options.follow === true && log.isRunning;
+    reading.done = read(reading, log, follow);
+    if (follow) reading.done.catch(() => cancel.abort());
     else await reading.done;
   }
 
   /** Waits this long for the open logs to end, and then closes them. Throws if `onLines` has thrown. */
   async function finish(patienceMs: number): Promise<void> {
     const timer = setTimeout(() => cancel.abort(), patienceMs);
-    await Promise.all([...readings.values()].map(({ done }) => done)).finally(() => clearTimeout(timer));
+    const endings = [...readings.values()].map((reading) => complete(reading, reading.log));
+    await Promise.all(endings).finally(() => clearTimeout(timer));
     if (firstMasked === undefined) return;
     say(notice(`values that look like secrets are masked; to see them: ${kubectlLogs(firstMasked)}`));
   }

@@ -10,6 +10,8 @@ import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { mustRequest } from '#test/cluster/world/api.ts';
 
 export const NODE = 'node-1';
+/** The timestamp of every line. */
+export const STAMP = '2027-03-02T03:00:05.000000000Z ';
 
 /** The text of a log, a kubelet that accepts the request and never answers, or one that a test controls. */
 export type Log =
@@ -38,7 +40,11 @@ function keyOf({ namespace, pod, container, isPrevious = false }: ContainerName)
 function select(log: string, query: URLSearchParams): Buffer {
   const lines = log.split(/(?<=\n)/);
   const tail = lines.slice(-Number(query.get('tailLines') ?? lines.length));
-  return Buffer.from(tail.join('')).subarray(0, Number(query.get('limitBytes') ?? Infinity));
+  const stamp = query.get('timestamps') === 'true' ? STAMP : '';
+  return Buffer.from(tail.map((line) => line && stamp + line).join('')).subarray(
+    0,
+    Number(query.get('limitBytes') ?? Infinity),
+  );
 }
 
 function answer(logs: Logs, request: IncomingMessage, response: ServerResponse): void {

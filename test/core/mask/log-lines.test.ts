@@ -1,10 +1,5 @@
 import { expect, test } from 'vitest';
-import { lineReader } from '#core/mask/log-lines.ts';
-
-function linesOf(pieces: readonly string[]): readonly string[] {
-  const reader = lineReader();
-  return [...pieces.flatMap((piece) => reader.push(piece)), ...reader.end()];
-}
+import { lineMasker } from '#core/mask/log-lines.ts';
 
 const CASES: readonly [string, readonly string[]][] = [
   ['one\n\n\ttwo\r\nthree', ['one', '', '\ttwo', 'three']],
@@ -20,12 +15,6 @@ const CASES: readonly [string, readonly string[]][] = [
   ['expected -----BEGIN marker\nexit code 1\ndone\n', ['expected (masked)', 'exit code 1', 'done']],
 ];
 
-test.each(CASES)('the log %j has the lines %j, in one piece or in many', (log, lines) => {
-  expect(linesOf([log])).toEqual(lines);
-  expect(linesOf([...log])).toEqual(lines);
-});
-
-test('a log without line ends is passed on before it ends', () => {
-  const text = 'a b '.repeat(100_000);
-  expect(lineReader().push(text)).toEqual([text]);
+test.each(CASES)('the log %j has the lines %j', (log, lines) => {
+  expect(log.replace(/\n$/, '').split('\n').map(lineMasker())).toEqual(lines);
 });

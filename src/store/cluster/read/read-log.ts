@@ -1,4 +1,5 @@
 import type { ContainerLog } from '#core/model/container-log.ts';
+import { formatInstant } from '#core/time/instant.ts';
 import { parseApiResponse } from '#store/cluster/http/api-response.ts';
 import type { HttpReply } from '#store/cluster/http/http.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
@@ -45,8 +46,14 @@ export async function streamLog(
   log: ContainerLog,
   request: LogRequest,
 ): Promise<LogResult> {
-  const { tailLines, sinceSeconds, follow, signal } = request;
-  const path = logPath(log, { tailLines, sinceSeconds, follow: follow ? 'true' : undefined });
+  const { tailLines, since, follow, signal } = request;
+  const sinceTime = since === undefined ? undefined : formatInstant(since);
+  const path = logPath(log, {
+    tailLines,
+    sinceTime,
+    follow: follow ? 'true' : undefined,
+    timestamps: 'true',
+  });
   let isFirst = true;
   let isGone = false;
   const onPiece = async (text: string): Promise<void> => {

@@ -1,0 +1,139 @@
+/** Splits the answers to repeated requests for one log into lines, and passes on each line once. */
+
+import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
+
+/** A longer line is broken, so that a log without line ends does not fill the memory. */
+const MAX_LINE = 256 * 1024;
+/** Limits the memory if a server sends no timestamps. Beyond it, a line may be repeated. */
+const MAX_COUNTED_LINES = 10_000;
+/** With `timestamps=true`, the kubelet puts this before each line of the container, but not before its own errors. */
+const TIMESTAMP = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?(Z|[+-]\d\d:\d\d) /;
+const NANOSECONDS = 1_000_000_000n;
+
+interface StampedLine {
+  /** In nanoseconds. */
+  readonly time: bigint | undefined;
+  readonly text: string;
+}
+
+/** The text after the last line end of an answer. */
+export interface LogRest {
+  readonly text: string;
+  /** `unknown`: the server has sent no timestamp at all. */
+  readonly source: 'container' | 'kubelet' | 'unknown';
+}
+
+/** Reads the answer to one request. */
+export interface LogPass {
+  /** Returns the new lines that this piece completes, unmasked. */
+  readonly push: (piece: string) => readonly string[];
+  /** It does not move the cursor, because a later answer may have the whole line. */
+  readonly rest: () => LogRest | undefined;
+}
+
+export interface LogCursor {
+  readonly startPass: () => LogPass;
+  readonly hasLines: () => boolean;
+  /** A request from this time includes the last line. Undefined without a timestamp. */
+  readonly resumeAt: () => Instant | undefined;
+}
+
+interface Position {
+  /** The last line, with its timestamp. */
+  raw?: string;
+  time?: bigint | undefined;
+  /** The times of stdout and stderr can be slightly out of order. */
+  latest?: bigint;
+  /** How often each line with that time has appeared. A runtime may give one time to several lines. */
+  readonly counts: Map<string, number>;
+}
+
+function parseLine(raw: string): StampedLine {
+  const [prefix = '', seconds, fraction = '', zone] = TIMESTAMP.exec(raw) ?? [];
+  const whole = parseInstant(`${seconds}${zone}`);
+  if (whole === undefined) return { time: undefined, text: raw };
+  const time = BigInt(whole) * NANOSECONDS + BigInt(fraction.padEnd(9, '0'));
+  return { time, text: raw.slice(prefix.length) };
+}
+
+function isLater(time: bigint | undefined, { latest }: Position): time is bigint {
+  return time !== undefined && (latest === undefined || time > latest);
+}
+
+function advance(position: Position, raw: string, time: bigint | undefined): void {
+  const { counts } = position;
+  if (time !== position.time || counts.size >= MAX_COUNTED_LINES) counts.clear();
+  counts.set(raw, (counts.get(raw) ?? 0) + 1);
+  position.raw = raw;
+  position.time = time;
+  if (isLater(time, position)) position.latest = time;
+}
+
+function startPass(position: Position): LogPass {
+  let repeats = position.counts.get(position.raw ?? '') ?? 0;
+  let pending = '';
+  /** The time of the line whose start has been passed on. */
+  let broken: Pick<StampedLine, 'time'> | undefined;
+
+  function parse(raw: string): StampedLine {
+    return broken === undefined ? parseLine(raw) : { time: broken.time, text: raw };
+  }
+
+  /** Skips up to the last known line. If the log was rotated since, a later time shows that it will not come. */
+  function take(raw: string, isWhole: boolean): readonly string[] {
+    const { time, text } = parse(raw);
+    broken = isWhole ? undefined : { time };
+    if (isLater(time, position)) repeats = 0;
+    if (repeats > 0) {
+      if (raw === position.raw) repeats--;
+      return [];
+    }
+    advance(position, raw, time);
+    return [text];
+  }
+
+  /** The breaks do not depend on the sizes of the pieces, so each answer has the same lines. */
+  function extend(text: string): readonly string[] {
+    const lines: string[] = [];
+    pending += text;
+    while (pending.length > MAX_LINE) {
+      lines.push(...take(pending.slice(0, MAX_LINE), false));
+      pending = pending.slice(MAX_LINE);
+    }
+    return lines;
+  }
+
+  function endLine(text: string): readonly string[] {
+    const starts = extend(text);
+    const raw = pending;
+    pending = '';
+    return [...starts, ...take(raw, true)];
+  }
+
+  function push(piece: string): readonly string[] {
+    const parts = piece.split('\n');
+    const open = parts.pop() ?? '';
+    return [...parts.flatMap(endLine), ...extend(open)];
+  }
+
+  function rest(): LogRest | undefined {
+    if (pending === '') return undefined;
+    const { time, text } = parse(pending);
+    if (time === undefined && position.latest !== undefined) return { text, source: 'kubelet' };
+    const isKnown = repeats > 0 && !isLater(time, position);
+    return isKnown ? undefined : { text, source: time === undefined ? 'unknown' : 'container' };
+  }
+
+  return { push, rest };
+}
+
+export function logCursor(): LogCursor {
+  const position: Position = { counts: new Map() };
+  return {
+    startPass: () => startPass(position),
+    hasLines: () => position.raw !== undefined,
+    // The extra second covers the lines that are out of order.
+    resumeAt: () =>
+      position.time === undefined ? undefined : instant(Number(position.time / NANOSECONDS) - 1),
+  };
+}
