@@ -21,6 +21,7 @@ import { createTenant, installBackupFixtures } from './backups/world.ts';
 import { untilAllowed } from './roles/rights.ts';
 import type { ApiServer } from './support/api-server.ts';
 import { areServed } from './support/install-policies.ts';
+import { untilPoliciesAreInForce } from './support/policies-in-force.ts';
 import { request } from './support/request.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
@@ -120,9 +121,7 @@ async function setUp(): Promise<void> {
   }
   await install('', {});
   await areServed(server);
-  await until('the policies take effect', async () =>
-    (await attempt('DELETE', jobPath('orchard', 'plain'))) === 'reconcile-account' ? true : undefined,
-  );
+  await untilPoliciesAreInForce(server);
 }
 
 function handoverLimits(): void {

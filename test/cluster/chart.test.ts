@@ -7,6 +7,7 @@ import { startReceiver } from '#test/support/receiver.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { MODE_SETTINGS } from '#tools/gen/chart/rbac.ts';
 import { areServed, mustKubectl } from './support/install-policies.ts';
+import { untilPoliciesAreInForce } from './support/policies-in-force.ts';
 import { isOlderThan, needsKubernetes, SINCE } from './support/server-version.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
@@ -19,10 +20,12 @@ const release = async () => ['--kubeconfig', (await sharedServer()).kubeconfig, 
 let days = 0;
 
 async function install(values: string): Promise<string> {
-  return helmChart(
+  const output = await helmChart(
     ['upgrade', '--install', '--create-namespace', '--set=serviceAccount.name=ticker', ...(await release())],
     values,
   );
+  await untilPoliciesAreInForce(await sharedServer());
+  return output;
 }
 
 /** Runs the installed CronJob's command with its token and configuration, one day later each time. */

@@ -15,6 +15,7 @@ import { clear, dump, nameOf, type StoredObject, storedObjects } from './example
 import { applyExample } from './examples/plant.ts';
 import { asInCluster, objectsIn } from './examples/state-folder.ts';
 import { areServed } from './support/install-policies.ts';
+import { untilPoliciesAreInForce } from './support/policies-in-force.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { mustRequest } from './world/api.ts';
 import { isWrite, lineOf, requestsSentTo } from './world/sent.ts';
@@ -65,6 +66,7 @@ async function prepare(): Promise<void> {
   await mustKubectl(server, ['apply', '--server-side', '-k', 'policies']);
   await mustKubectl(server, ['wait', '--for=condition=Established', '--timeout=60s', 'crd', '--all']);
   await areServed(server);
+  await untilPoliciesAreInForce(server);
   await mustRequest(server, 'POST', resourcePath(EVENT, { namespace: 'default' }), OF_ANOTHER);
   const { namespace, name } = ACCOUNT;
   const spaces = EXAMPLE_CASES.map((one) => one.namespace).filter((space) => space !== 'default');

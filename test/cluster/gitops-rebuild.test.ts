@@ -2,6 +2,7 @@
  * Applies each GitOps example to an empty API server, with helm, kustomize and kubectl. The controllers of Flux and
  * Argo CD do not run: this file follows the order that the examples declare, and tries nothing twice. No pod runs.
  */
+
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -13,6 +14,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { type ApiServer, startApiServer } from './support/api-server.ts';
 import { missingReason, readAssets } from './support/assets.ts';
 import { mustKubectl } from './support/install-policies.ts';
+import { untilPoliciesAreInForce } from './support/policies-in-force.ts';
 
 type Manifest = ReturnType<typeof parse>;
 
@@ -47,6 +49,7 @@ async function reconcileFlux(server: ApiServer, path = 'clusters/production'): P
       ['install', spec.releaseName, '-n', spec.targetNamespace, ...flags],
       stringify(spec.values),
     );
+    await untilPoliciesAreInForce(server);
     await awaitDefinitions(server);
   }
   const layers = objects.filter(({ kind }) => kind === 'Kustomization');

@@ -137,13 +137,13 @@ function applyAsTick(
   });
 }
 
-/** The API server needs a moment to load a policy. That of 0.7.0 denies the record of the next slot. */
-async function isEarlierPolicyInForce(): Promise<true | undefined> {
+/** The policy of 0.7.0 denies the record of the next slot. */
+async function isEarlierPolicyInForce(): Promise<boolean> {
   const annotations = { [NEXT_SLOT_ANNOTATION]: 'none' };
   const response = await applyAsTick(CRON_JOB, 'report', 'fieldManager=minutehand-calendar&dryRun=All', {
     annotations,
   });
-  return (await response.text()).includes('ValidatingAdmissionPolicy') || undefined;
+  return (await response.text()).includes('ValidatingAdmissionPolicy');
 }
 
 function define() {
@@ -181,7 +181,7 @@ function define() {
 
   test("after a rollback to 0.7.0, its policies accept its ticks' status writes on schedules with a recorded next slot", async () => {
     await chart.helm('rollback', '1');
-    await until('the earlier policy is in force', isEarlierPolicyInForce);
+    expect(await isEarlierPolicyInForce()).toBe(true);
     for (const [type, name] of [
       [CRON_JOB, 'report'],
       [PLAN, 'dump'],

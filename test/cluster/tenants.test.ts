@@ -9,6 +9,7 @@ import { HELM, helmChart, NO_VALIDATION } from '#test/support/helm.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { mustKubectl } from './support/install-policies.ts';
+import { untilPoliciesAreInForce } from './support/policies-in-force.ts';
 import { endConditions } from './support/server-version.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
@@ -41,11 +42,13 @@ const run = (who: keyof typeof kubeconfigs, command: string) =>
   });
 
 async function install(...flags: string[]) {
-  const { kubeconfig, folder } = await sharedServer();
+  const server = await sharedServer();
+  const { kubeconfig, folder } = server;
   await helmChart(
     ['upgrade', '--install', NO_VALIDATION, '--kubeconfig', kubeconfig, '-n', 'ops', ...flags, 'minutehand'],
     VALUES,
   );
+  await untilPoliciesAreInForce(server);
   const { data } = JSON.parse(await kubectl('get configmap minutehand -n ops -o json'));
   await writeFile(join(folder, 'config.yaml'), data['config.yaml']);
 }

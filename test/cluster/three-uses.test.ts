@@ -5,6 +5,7 @@ import { installation } from '#test/support/installation.ts';
 import { list } from '#test/support/manifests.ts';
 import { expectOneAnswer, NAMESPACES, scenarios } from '#test/system/properties/support/three-uses.ts';
 import { mustKubectl } from './support/install-policies.ts';
+import { untilPoliciesAreInForce } from './support/policies-in-force.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 
 function define(): void {
@@ -32,6 +33,7 @@ function define(): void {
         ['upgrade', '--install', NO_VALIDATION, '--kubeconfig', server.kubeconfig, '-n', 'ops', 'minutehand'],
         values,
       );
+      await untilPoliciesAreInForce(server);
       await kubectl('wait --for=condition=Established crd --all');
       await kubectl('create -f -', schedules);
       const cluster = {

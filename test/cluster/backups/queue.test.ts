@@ -7,6 +7,7 @@ import { formatInstant, instant } from '#core/time/instant.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import { DUMP_CLASS, plannedDatabase } from '#test/backups/driver/support/small-plans.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
+import { untilPoliciesAreInForce } from '#test/cluster/support/policies-in-force.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { createNamespace, listAll, MERGE, mustRequest, pathOf } from '#test/cluster/world/api.ts';
 import { runInProcess } from '#test/cluster/world/command-line.ts';
@@ -33,6 +34,7 @@ async function install() {
     ],
     VALUES,
   );
+  await untilPoliciesAreInForce(server);
   const config = join(server.folder, 'config.yaml');
   await writeFile(
     config,

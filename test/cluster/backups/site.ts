@@ -10,6 +10,7 @@ import { formatInstant, instant } from '#core/time/instant.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { areServed, mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
+import { untilPoliciesAreInForce } from '#test/cluster/support/policies-in-force.ts';
 import { listAll, mustRequest } from '#test/cluster/world/api.ts';
 import { runInProcess } from '#test/cluster/world/command-line.ts';
 import type { Claims, PodSpec } from './container.ts';
@@ -38,6 +39,7 @@ export async function installSite(
   // Validation would build and parse the OpenAPI documents. installPolicies applies the same files with it.
   await mustKubectl(server, ['apply', '--server-side', '--validate=false', '-k', POLICIES]);
   await areServed(server);
+  await untilPoliciesAreInForce(server);
   await mustRequest(server, 'POST', '/api/v1/namespaces', {
     metadata: { name: 'shop', labels: { 'pod-security.kubernetes.io/enforce': 'restricted' } },
   });

@@ -9,6 +9,7 @@ import { runPodsOfJob } from '#test/cluster/backups/kubelet.ts';
 import { MISSING, startServices } from '#test/cluster/backups/services.ts';
 import { addPlans, numbered } from '#test/cluster/network/installation.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
+import { untilPoliciesAreInForce } from '#test/cluster/support/policies-in-force.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import {
@@ -44,6 +45,7 @@ async function install(url: string) {
   const values = { backups: { bucket: 'backups' }, notifications: { type: 'webhook', url } };
   const place = ['-n', 'minutehand', '--create-namespace', '--kubeconfig', server.kubeconfig];
   await helmChart(['install', NO_VALIDATION, 'minutehand', ...place], JSON.stringify(values));
+  await untilPoliciesAreInForce(server);
   await server.controllerManager(['cronjob', 'job', 'garbagecollector'], ['--kube-api-qps=200']);
 }
 

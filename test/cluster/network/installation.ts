@@ -8,6 +8,7 @@ import { mapLimited } from '#store/map-concurrently.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { kubeconfigText } from '#test/cluster/support/kubeconfig.ts';
+import { untilPoliciesAreInForce } from '#test/cluster/support/policies-in-force.ts';
 import { startTick, type TickEnd } from '#test/cluster/support/tick-process.ts';
 import { create, createNamespace, MERGE, mustRequest, SETUP_CONCURRENCY } from '#test/cluster/world/api.ts';
 import { delayProxy, type NetworkTraffic } from '#test/support/delay-proxy.ts';
@@ -39,6 +40,7 @@ export type MeasuredRun = TickEnd & NetworkTraffic;
 export async function installChart(server: ApiServer, values = WITH_BACKUPS): Promise<Installation> {
   const place = ['-n', 'minutehand', '--create-namespace', '--kubeconfig', server.kubeconfig];
   await helmChart(['upgrade', '--install', NO_VALIDATION, 'minutehand', ...place], values);
+  await untilPoliciesAreInForce(server);
   const query = 'get configmap minutehand -n minutehand -o jsonpath={.data.config\\.yaml}';
   const config = join(server.folder, 'config.yaml');
   await writeFile(config, await mustKubectl(server, query.split(' ')));

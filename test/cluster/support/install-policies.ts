@@ -11,6 +11,7 @@ import {
 import { RULE_CASES } from '#test/system/policies/rule-cases.ts';
 import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
 import type { ApiServer } from './api-server.ts';
+import { untilPoliciesAreInForce } from './policies-in-force.ts';
 import { type Answer, request } from './request.ts';
 import { tryAttempt } from './try-attempt.ts';
 import { until } from './until.ts';
@@ -88,6 +89,5 @@ export async function installPolicies(server: ApiServer): Promise<void> {
     binding('minutehand-job-driver', 'cluster-admin'),
   ];
   await mustKubectl(server, ['create', '-f', '-'], { apiVersion: 'v1', kind: 'List', items });
-  const files = new Set(RULE_CASES.map(({ file }) => file).filter((file) => file.startsWith('admission/')));
-  for (const file of files) await takesEffect(server, file);
+  await untilPoliciesAreInForce(server);
 }

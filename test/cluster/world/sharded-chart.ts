@@ -11,6 +11,7 @@ import { CURRENT } from '#test/cluster/chart-life/release.ts';
 import { configMapData } from '#test/cluster/readme/pods.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
+import { untilPoliciesAreInForce } from '#test/cluster/support/policies-in-force.ts';
 import { startTick, type Ticker } from '#test/cluster/support/tick-process.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';
@@ -40,10 +41,11 @@ export type ShardedChart = Awaited<ReturnType<typeof installShardedChart>>;
 
 /** @param earlier a chart to install first, so that a rollback can return to it */
 export async function installShardedChart(server: ApiServer, earlier?: string) {
-  function helm(command: string, ...args: string[]) {
+  async function helm(command: string, ...args: string[]) {
     const place = ['-n', OWN, '--kubeconfig', server.kubeconfig];
     const env = { KUBECACHEDIR: server.folder, HELM_QPS: '500' };
-    return execa(HELM, [command, OWN, ...args, ...place], { env, input: JSON.stringify(VALUES) });
+    await execa(HELM, [command, OWN, ...args, ...place], { env, input: JSON.stringify(VALUES) });
+    await untilPoliciesAreInForce(server);
   }
 
   const values = [NO_VALIDATION, '--set=image.repository=registry.example/minutehand', '--values=-'];
