@@ -1,9 +1,9 @@
 /** Sends a test message from a Job in the cluster, and finds the cause for each sink that did not get it. */
 
-import { randomBytes } from 'node:crypto';
 import type { SinkSettings } from '#app/config/config.ts';
 import type { FoundInstallation } from '#app/load/installation.ts';
 import type { OpenedStore } from '#app/ports.ts';
+import { fnv1a32 } from '#core/object/hash.ts';
 import { keyIn } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';
@@ -82,6 +82,11 @@ export function unstartedTest(sinks: readonly SinkSettings[], error: string): Cl
   return { admitted: true, sinks: sinks.map(({ name, type }) => ({ name, type, error })) };
 }
 
+async function uniqueSuffix({ ports }: TestHost): Promise<string> {
+  const call = `${await ports.holder()} ${ports.clock()}`;
+  return fnv1a32(call);
+}
+
 /** Only these sinks get the message. It needs the installation's CronJob, and no Helm release. */
 export async function testInCluster(
   host: TestHost,
@@ -94,7 +99,7 @@ export async function testInCluster(
   // Before 0.10.0, the program took only one --sink.
   const isAll = config.notifications?.sinks?.every((one) => sinks.some(({ name }) => name === one.name));
   const names = isAll ? [] : sinks.map(({ name }) => name);
-  const job = testJobOf(cronJob, { suffix: randomBytes(4).toString('hex'), names, waitSeconds });
+  const job = testJobOf(cronJob, { suffix: await uniqueSuffix(host), names, waitSeconds });
   if (job === undefined)
     return unstartedTest(
       sinks,

@@ -1,6 +1,5 @@
 /** Finds where the tick's pod gets a sink's URL from. */
 
-import { posix } from 'node:path';
 import type { SinkSettings } from '#app/config/config.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { itemsAt, textAt } from '#core/object/value-at.ts';
@@ -23,7 +22,9 @@ function secretOfVariable(variable: Json | undefined): SecretKey | undefined {
 }
 
 function secretOfFile(path: string, cronJob: KubeObject | undefined): SecretKey | undefined {
-  const { dir, base } = posix.parse(path);
+  const slash = path.lastIndexOf('/');
+  const dir = path.slice(0, slash);
+  const base = path.slice(slash + 1);
   const mount = itemsAt(tickContainer(cronJob), 'volumeMounts').find(
     (one) => textAt(one, 'mountPath') === dir,
   );

@@ -37,7 +37,7 @@ async function directoryWith(objects: object[], budgets: object = {}) {
   return { declare, run, json, dumps };
 }
 
-test('a class that is five hours late gives one dump, and four skipped slots in the history', async () => {
+test('a class that is five hours late gives one dump, and four missed slots with that cause in the history', async () => {
   const plans = databases(1, '0 * * * *');
   const { declare, run, json, dumps } = await directoryWith(plans);
   for (const hour of [1, 2, 3, 4, 5]) await run('reconcile', `0${hour}:00`);
@@ -45,7 +45,8 @@ test('a class that is five hours late gives one dump, and four skipped slots in 
   expect((await run('reconcile', '05:30')).code).toBe(0);
   expect(dumps()).toBe(1);
   const { history } = await json('explain plan/db', '05:30');
-  expect(JSON.stringify(history).match(/"outcome":"skipped"/g), JSON.stringify(history)).not.toBeNull();
+  expect(history.counts).toMatchObject({ missed: 4, skipped: 0 });
+  expect(history.slots[0].cause).toContain('BackupClassNotFound');
   expect(JSON.stringify(history).match(/"outcome":"running"/g)).toHaveLength(1);
 });
 

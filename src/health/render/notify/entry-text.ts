@@ -117,7 +117,8 @@ function anyLogCommand(events: Entry): string | undefined {
   if (withLogs.length <= MAX_LOG_COMMANDS) return undefined;
   const shared = (field: 'kind' | 'namespace'): string | undefined =>
     withLogs.every((event) => event[field] === withLogs[0]?.[field]) ? withLogs[0]?.[field] : undefined;
-  return `minutehand logs ${shared('kind')?.toLowerCase() ?? 'KIND'}/NAME -n ${shared('namespace') ?? 'NAMESPACE'}`;
+  const kind = shared('kind')?.toLowerCase() ?? 'KIND';
+  return shell`minutehand logs ${kind}/NAME -n ${shared('namespace') ?? 'NAMESPACE'}`;
 }
 
 /** @param named the events of the entry whose names fit */
