@@ -41,7 +41,7 @@ test('a suspended Plan is reported weekly with the command that resumes it, and 
   const { site, days } = await january({ suspend: 'true' });
   expect(days).toEqual([10, 17]);
   expect(site.messages[0].split('\n')).toEqual([
-    '*Minutehand: 1 schedule paused for over a week*',
+    '⚠️ *Minutehand: 1 schedule paused for over a week*',
     '`Plan shop/nightly` is paused: `every backup since 2026-01-03T00:00:00Z was skipped, because it is suspended; run minutehand resume plan/nightly -n shop`',
   ]);
   expect((await site.health()).state).toBe('suspended');

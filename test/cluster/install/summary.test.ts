@@ -36,7 +36,7 @@ testOnSite(
     // The account may not read Secrets, which must not make the week incomplete.
     expect(await sendSummary(site, 'first')).toMatch(/^default \(slack\): sent\n.*could not be read: Secret/);
     expect(lastMessage()).toMatch(
-      /no runs\*\n2 schedules: 0 runs succeeded\.\nLast successful tick: \S+\nSuspended: `CronJob shop\/report`$/,
+      /no runs\*\n2 schedules: 0 runs succeeded\.\nLast successful tick: \S+\nMinutehand was installed on .*\nSuspended: `CronJob shop\/report`$/,
     );
     const preview = await site.minutehand('notify summary --dry-run');
     expect(preview.output).toMatch(/Last successful tick.*shop\/report/s);
