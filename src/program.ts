@@ -9,6 +9,9 @@ import { disableTurbofan, limitHeapGrowth } from './v8-flags.ts';
 /** The exit code for unwritable output. For `reconcile`, the tick has still been applied. */
 const OUTPUT_FAILED_CODE = process.argv.includes('reconcile') ? 3 : 1;
 
+/** A shell reports these codes for a process that the signal has ended. */
+const EXIT_BY_SIGNAL = { SIGTERM: 143, SIGINT: 130 };
+
 /** Aborted by the first signal. Repeating the signal ends the process at once. */
 const stop = new AbortController();
 let listening = false;
@@ -18,9 +21,17 @@ let outputFailed = false;
 function isStopped(): boolean {
   if (!listening) {
     listening = true;
-    for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => stop.abort());
+    for (const signal of Object.keys(EXIT_BY_SIGNAL)) process.once(signal, () => stop.abort());
   }
   return stop.signal.aborted;
+}
+
+function onSignal(listener: () => 'end' | 'continue'): void {
+  for (const [signal, code] of Object.entries(EXIT_BY_SIGNAL))
+    process.on(signal, () => {
+      // Unlike raising the signal again, an exit turns the terminal's echo back on.
+      if (listener() === 'end') process.exit(code);
+    });
 }
 
 function outputTo(stream: NodeJS.WriteStream): Output {
@@ -94,6 +105,7 @@ function processIo(onLargeList: () => void): Io {
       platform: `${process.platform}/${process.arch}`,
     },
     isStopped,
+    onSignal,
     readStdin,
     ...(process.stdout.isTTY && process.stderr.isTTY && process.stdin.isTTY && { confirm }),
     askSecret,

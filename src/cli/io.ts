@@ -21,6 +21,8 @@ export interface Io extends Ports, SinkPorts {
   readonly writeText: (path: string, text: string) => Promise<void>;
   /** Asks for a line without showing it. Returns undefined unless standard input is a terminal. */
   readonly askSecret?: (question: string) => Promise<string | undefined>;
+  /** Lets `listener` decide whether SIGINT or SIGTERM ends the process. */
+  readonly onSignal?: (listener: () => 'end' | 'continue') => void;
   /** Standard input, if it has been read. Diagnostics quote lines from it. */
   readonly consumedStdin?: () => Uint8Array | undefined;
   /** If set, receives diagnostics in place of stderr. */

@@ -9,8 +9,9 @@ import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { statusMessage } from '#health/status/causes.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';
-import { causeText, jobCause, normalizedCause } from '#kubernetes/pods/pod-cause.ts';
+import { causeText, eventText, jobCause, normalizedCause } from '#kubernetes/pods/pod-cause.ts';
 import { RELEASE } from './helm.ts';
+import { readRejection } from './rejected-tick.ts';
 
 const POLL_MS = 2000;
 
@@ -49,6 +50,8 @@ function isPermanentFailure({ status }: KubeObject): boolean {
 
 interface Tick extends AwaitedTick {
   readonly isPermanentFailure: boolean;
+  /** A rejection from before the wait, which the change may have fixed. */
+  readonly isEarlier?: boolean;
 }
 
 async function readTick(store: OpenedStore, job: KubeObject): Promise<Tick> {
@@ -63,25 +66,36 @@ async function readTick(store: OpenedStore, job: KubeObject): Promise<Tick> {
   };
 }
 
-/** Returns a function that reads the ticks that have started since its first call, oldest first. */
+/**
+ * Returns a function that reads the ticks that have started since its first call, oldest first. Without one, it returns
+ * the tick whose Job was rejected.
+ */
 function newTickReader(store: OpenedStore): () => Promise<readonly Tick[]> {
   let earlier: ReadonlySet<string> | undefined;
+  let earlierRejection: string | undefined;
   return async () => {
     const jobs = await listTicks(store);
     if (jobs === undefined) return [];
     earlier ??= new Set(jobs.map(({ metadata }) => metadata.name));
     const fresh = jobs.filter(({ metadata }) => !earlier?.has(metadata.name));
-    return Promise.all(fresh.map((job) => readTick(store, job)));
+    if (fresh.length > 0) return Promise.all(fresh.map((job) => readTick(store, job)));
+    const rejection = await readRejection(store, jobs);
+    earlierRejection ??= rejection?.metadata.resourceVersion ?? '';
+    if (rejection === undefined) return [];
+    const cause = `the cluster has rejected the tick's Job: ${eventText(rejection)}`;
+    const isEarlier = rejection.metadata.resourceVersion === earlierRejection;
+    return [{ result: 'pending', job: null, cause, isPermanentFailure: false, isEarlier }];
   };
 }
 
 /** Returns a function that announces each cause once. */
 function causeReporter({ announce }: Ports): (tick: Tick) => void {
   const reported = new Set<string>();
-  return ({ job, cause }) => {
-    if (cause === null || reported.has(normalizedCause(cause))) return;
+  return ({ job, cause, isEarlier }) => {
+    if (cause === null || isEarlier || reported.has(normalizedCause(cause))) return;
     reported.add(normalizedCause(cause));
-    announce?.(notice(`Job ${RELEASE}/${job}: ${cause}; waiting for the next tick`, 'warning'));
+    const subject = job === null ? '' : `Job ${RELEASE}/${job}: `;
+    announce?.(notice(`${subject}${cause}; waiting for the next tick`, 'warning'));
   };
 }
 

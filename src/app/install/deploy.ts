@@ -5,21 +5,23 @@ import type { Json } from '#core/object/object.ts';
 import { memberAt, textAt } from '#core/object/value-at.ts';
 import { BUILT_CHART } from '#source/program-archive.ts';
 import { createNamespace } from './cluster.ts';
-import { type Helm, helmError, RELEASE } from './helm.ts';
+import { conflictArguments, helmError, RELEASE } from './helm.ts';
 import type { InstallSession, NextRevision } from './prepare.ts';
-import { type Revision, readRevisions, undoCommand } from './release.ts';
+import { isChanging, type Revision, readRevisions } from './release.ts';
 import { deleteUnusedPrograms, storeProgram } from './stored-program.ts';
+import { undoAdvice } from './way-back.ts';
+
+const CONTINUE = 'to continue, repeat the command';
+
+interface DeployOptions {
+  readonly forcesConflicts: boolean;
+  readonly onFirstWrite: () => void;
+}
 
 export interface Deployment {
   readonly revision: number;
   /** The chart's notes. */
   readonly notes: string;
-}
-
-/** Helm 3 overwrites other managers' fields anyway, and lacks the flag. */
-async function conflictArguments(helm: Helm): Promise<readonly string[]> {
-  const version = await helm.read(['version', '--short']);
-  return version.startsWith('v3.') ? [] : ['--force-conflicts'];
 }
 
 /** Left-over parts harm nothing, and the next run tries again. */
@@ -34,38 +36,65 @@ async function cleanUp({ ports, store, helm }: InstallSession, { program }: Next
   }
 }
 
+function interruptionBeforeChange({ earlier }: InstallSession): MinutehandError {
+  const left = earlier
+    ? 'the release is unchanged'
+    : `there is no release, but the namespace ${RELEASE} and CRDs may remain`;
+  return new MinutehandError('Rejected', `the command was interrupted: ${left}`, [], [CONTINUE]);
+}
+
+function fixOf({ ports }: InstallSession, problem: string, latest: Revision): string {
+  if (isChanging(latest)) return 'to continue, undo the change, and then repeat the command';
+  if (ports.isStopped()) return CONTINUE;
+  if (!/\bconflicts? with "/.test(problem)) return 'fix: correct that, and repeat the command';
+  return 'fix: to overwrite the changes of others, such as a pause of the ticks, repeat the command with --force-conflicts';
+}
+
 async function failureOf(
-  { helm, earlier }: InstallSession,
+  session: InstallSession,
   problem: string,
-  latest: Revision | undefined,
+  previous: Revision | undefined,
 ): Promise<MinutehandError> {
-  const isUntouched = (await readRevisions(helm)).at(-1)?.number === latest?.number;
-  if (isUntouched) return helmError('Rejected', 'Helm changed nothing', problem);
-  const fix = /\bconflicts? with "/.test(problem)
-    ? 'to overwrite the changes of others, repeat the command with --force-conflicts'
-    : 'correct that, and repeat the command';
-  const advice = [`fix: ${fix}`, `to undo it, run ${undoCommand(helm, earlier)}`];
-  return helmError('Rejected', 'Helm failed, and may have changed some objects', problem, advice);
+  const isStopped = session.ports.isStopped();
+  const summary = `Helm ${isStopped ? 'was interrupted' : 'failed'}, and may have changed some objects`;
+  const revisions = await readRevisions(session.helm).catch(() => undefined);
+  if (revisions === undefined) return helmError('Rejected', summary, problem, [CONTINUE]);
+  const latest = revisions.at(-1);
+  if (latest === undefined || latest.number === previous?.number)
+    return isStopped
+      ? interruptionBeforeChange(session)
+      : helmError('Rejected', 'Helm changed nothing', problem);
+  const undo = await undoAdvice(session, 'to undo it', latest);
+  return helmError('Rejected', summary, problem, [fixOf(session, problem, latest), ...undo]);
+}
+
+/** A signal that arrives as Helm ends adds a line of text to its JSON. */
+function deploymentOf(output: string): Deployment {
+  const json = output.replace(/^Release \S+ has been cancelled\.$/m, '');
+  const release = JSON.parse(json) as Json;
+  return { revision: Number(memberAt(release, 'version')), notes: textAt(release, 'info', 'notes') ?? '' };
 }
 
 export async function deploy(
   session: InstallSession,
   next: NextRevision,
-  forcesConflicts: boolean,
+  { forcesConflicts, onFirstWrite }: DeployOptions,
 ): Promise<Deployment> {
-  const { store, helm } = session;
-  const latest = (await readRevisions(helm)).at(-1);
+  const { ports, store, helm } = session;
+  const previous = (await readRevisions(helm)).at(-1);
   const flags = [
     '--install',
     '--reset-values',
     '--output=json',
     ...(forcesConflicts ? await conflictArguments(helm) : []),
   ];
+  onFirstWrite();
   await createNamespace(store);
   if (next.program) await storeProgram(store, next.program);
-  const result = await helm.attempt(['upgrade', RELEASE, BUILT_CHART, ...flags, ...next.args], next.values);
+  const upgrade = ['upgrade', RELEASE, BUILT_CHART, ...flags, ...next.args];
+  const result = ports.isStopped() ? undefined : await helm.attempt(upgrade, next.values);
   await cleanUp(session, next);
-  if (!result.ok) throw await failureOf(session, result.problem, latest);
-  const release = JSON.parse(result.output) as Json;
-  return { revision: Number(memberAt(release, 'version')), notes: textAt(release, 'info', 'notes') ?? '' };
+  if (result === undefined) throw interruptionBeforeChange(session);
+  if (!result.ok) throw await failureOf(session, result.problem, previous);
+  return deploymentOf(result.output);
 }

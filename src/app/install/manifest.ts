@@ -2,7 +2,9 @@
 
 import { type Candidate, candidatesAmong, DEFAULT_INSTALLATION } from '#app/load/installation.ts';
 import type { Ports } from '#app/ports.ts';
-import type { Json, KubeObject } from '#core/object/object.ts';
+import { distinctBy } from '#core/object/distinct.ts';
+import { keyId, keyOf } from '#core/object/key.ts';
+import type { Json, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { itemsAt, objectAt, scalarTextsAt, textAt } from '#core/object/value-at.ts';
 import { sendsSummary, tickContainer } from '#kubernetes/api/tick-cron-job.ts';
 import { parseFile } from '#source/parse.ts';
@@ -26,6 +28,18 @@ export async function readManifest(ports: Ports, text: string): Promise<Manifest
   };
 }
 
+function keysIn(manifests: readonly string[]): readonly ObjectKey[] {
+  const sources = manifests.flatMap((text) => parseFile('the chart', text).objects);
+  const keys = sources.map(({ object }) => keyOf(object));
+  return distinctBy(keys, keyId);
+}
+
+/** The objects that only the first manifests have. It leaves out CRDs, which must never be deleted. */
+export function objectsOnlyIn(manifests: readonly string[], others: readonly string[]): readonly ObjectKey[] {
+  const kept = new Set(keysIn(others).map(keyId));
+  return keysIn(manifests).filter((key) => key.kind !== 'CustomResourceDefinition' && !kept.has(keyId(key)));
+}
+
 /** Whether the ticks run the program in ConfigMaps, and not an own image. */
 export function hasStoredProgram({ ticks }: Manifest): boolean {
   return itemsAt(tickContainer(ticks?.cronJob), 'command').length > 0;
@@ -35,8 +49,15 @@ export function summaryScheduleOf({ objects }: Manifest): string | undefined {
   return textAt(objects.find(sendsSummary)?.spec, 'schedule');
 }
 
-export function namespacesOf({ objects, ticks }: Manifest): readonly string[] {
-  const permitted = textAt(ticks?.configMap.object['data'] as Json, 'workloadNamespaces')?.split(' ') ?? [];
+/** Empty means all that the release watches. */
+export function workloadNamespacesOf({ ticks }: Manifest): readonly string[] {
+  const text = textAt(ticks?.configMap.object['data'] as Json, 'workloadNamespaces') ?? '';
+  return text.split(' ').filter(Boolean);
+}
+
+export function namespacesOf(manifest: Manifest): readonly string[] {
+  const { objects, ticks } = manifest;
+  const permitted = workloadNamespacesOf(manifest);
   const ofObjects = objects.map(({ metadata }) => metadata.namespace ?? '');
   const all = new Set([...permitted, ...(ticks?.coverage.namespaces ?? []), ...ofObjects]);
   all.delete('');

@@ -1,7 +1,7 @@
 /** Computes the next revision of the release, and rejects wrong values. It writes nothing. */
 
 import type { OpenedStore, Ports } from '#app/ports.ts';
-import { invalidOptions } from '#app/result.ts';
+import { invalidOptions, type Notice } from '#app/result.ts';
 import { VERSION } from '#app/version.ts';
 import { withoutUrlPaths } from '#core/mask/known-secrets.ts';
 import type { JsonObject } from '#core/object/object.ts';
@@ -12,10 +12,12 @@ import { issueFinding } from '#kubernetes/api/issue.ts';
 import { checkJobTemplate } from '#kubernetes/api/job-template.ts';
 import { BUILT_CHART, type ProgramArchive, packProgram } from '#source/program-archive.ts';
 import { type ChatChanges, compareChats } from './chats.ts';
-import { assertNamespacesExist, hasForeignBackupApi } from './cluster.ts';
+import { hasForeignBackupApi } from './cluster.ts';
+import type { ClusterChoice } from './commands.ts';
 import { type Helm, helmError, RELEASE } from './helm.ts';
-import { type Manifest, namespacesOf, readManifest } from './manifest.ts';
-import type { Release } from './release.ts';
+import { type Manifest, namespacesOf, readManifest, workloadNamespacesOf } from './manifest.ts';
+import { assertNamespacesExist, dropDeletedNamespaces } from './namespaces.ts';
+import { hasWorked, type Release } from './release.ts';
 import { type ReleaseSummary, summarize } from './summary.ts';
 import { assertImageIsChosen, firstValues, nextValues, type ValueFlags } from './values.ts';
 
@@ -23,6 +25,7 @@ export interface InstallSession {
   readonly ports: Ports;
   readonly store: OpenedStore;
   readonly helm: Helm;
+  readonly cluster: ClusterChoice;
   /** Undefined for a first installation. */
   readonly earlier: Release | undefined;
 }
@@ -36,6 +39,8 @@ export interface NextRevision {
   readonly before: ReleaseSummary | undefined;
   readonly after: ReleaseSummary;
   readonly chats: ChatChanges;
+  readonly manifest: string;
+  readonly warnings: readonly Notice[];
 }
 
 /** These outrank the program in a file that `helm get values` has written. */
@@ -83,12 +88,26 @@ function assertFlagsApply({ bucket, jobsIn }: ValueFlags, { before, after }: Nex
     );
 }
 
-export async function prepareRevision(
-  { ports, store, helm, earlier }: InstallSession,
-  flags: ValueFlags,
-): Promise<NextRevision> {
+/** Only a release that has already permitted all namespaces keeps its empty list with `--jobs-in`. */
+function assertJobsInLimits(
+  { before, after }: NextRevision,
+  earlier: Manifest | undefined,
+  next: Manifest,
+): void {
+  const wasListed = earlier !== undefined && workloadNamespacesOf(earlier).length > 0;
+  const losesList = wasListed && workloadNamespacesOf(next).length === 0;
+  const becomesAll = after.runsPodsIn === 'all' && before?.runsPodsIn !== 'all';
+  if (!losesList && !becomesAll) return;
+  throw invalidOptions(
+    'nothing was changed: --jobs-in would leave workloadNamespaces empty, which permits all namespaces; do not empty a list of namespaces with --set or --values, but list those that stay',
+  );
+}
+
+export async function prepareRevision(session: InstallSession, flags: ValueFlags): Promise<NextRevision> {
+  const { ports, store, helm, earlier } = session;
   if (earlier) assertImageIsChosen(earlier.values, earlier.version, flags);
-  const values = nextValues(earlier?.values ?? firstValues(await hasForeignBackupApi(store)), flags);
+  const wanted = nextValues(earlier?.values ?? firstValues(await hasForeignBackupApi(store)), flags);
+  const { values, warnings } = await dropDeletedNamespaces(session, wanted, flags);
   const packed = packProgram();
   const template = ['template', RELEASE, BUILT_CHART, ...flags.given.args, ...programArguments(packed)];
   const rendering = await helm.attempt(template, values);
@@ -99,7 +118,7 @@ export async function prepareRevision(
   const earlierManifest = earlier && (await readManifest(ports, earlier.manifest));
   const before = earlierManifest && summarize(ports, earlierManifest);
   // A failed first installation has tested no chat.
-  const chats = compareChats(earlier?.status === 'failed' ? undefined : earlierManifest, manifest);
+  const chats = compareChats(earlier && hasWorked(earlier) ? earlierManifest : undefined, manifest);
   const program = after.storedProgram ? packed : undefined;
   const next = {
     values,
@@ -108,9 +127,12 @@ export async function prepareRevision(
     before,
     after,
     chats,
+    manifest: rendering.output,
+    warnings,
   };
   assertSummaryScheduleIsValid(after);
+  if (flags.jobsIn.length > 0) assertJobsInLimits(next, earlierManifest, manifest);
   assertFlagsApply(flags, next);
-  await assertNamespacesExist(store, namespacesOf(manifest));
+  await assertNamespacesExist(session, namespacesOf(manifest));
   return next;
 }

@@ -9,16 +9,22 @@ import { asObject, itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
 import { readIfExists } from './cluster.ts';
 import { type Helm, helmError, RELEASE } from './helm.ts';
 
+/** Helm marks a failed revision as superseded too, if a rollback from it fails. Only its description stays. */
+const NEVER_DEPLOYED = /^(\w+ "[^"]*" failed|Preparing upgrade|Initial install underway)/;
+
 export interface Revision {
   readonly number: number;
   readonly status: string;
   readonly version: string;
+  readonly description: string;
 }
 
 export interface Release extends Revision {
   /** The values that the user has set. */
   readonly values: JsonObject;
   readonly manifest: string;
+  /** A later one after a failed or interrupted change. */
+  readonly latest: Revision;
 }
 
 /** Oldest first. Empty without a release. */
@@ -30,6 +36,7 @@ export async function readRevisions(helm: Helm): Promise<readonly Revision[]> {
     number: Number(memberAt(item, 'revision')),
     status: textAt(item, 'status') ?? '',
     version: textAt(item, 'app_version') ?? '',
+    description: textAt(item, 'description') ?? '',
   }));
 }
 
@@ -38,32 +45,27 @@ export async function readValues(helm: Helm, { number }: Revision): Promise<Json
   return asObject(JSON.parse(output) as Json);
 }
 
+export function readManifestText(helm: Helm, { number }: Revision): Promise<string> {
+  return helm.read(['get', 'manifest', RELEASE, `--revision=${number}`]);
+}
+
+export function hasWorked({ status, description }: Revision): boolean {
+  return ['deployed', 'superseded', 'uninstalling'].includes(status) && !NEVER_DEPLOYED.test(description);
+}
+
+/** Whether Helm is at work on the revision, or was stopped there. It then accepts no upgrade. */
+export function isChanging({ status }: Revision): boolean {
+  return status === 'uninstalling' || status.startsWith('pending-');
+}
+
 /**
- * Finds the revision whose values count, which is not the latest after a failed upgrade. A failed rollback leaves
- * only superseded ones, and a failed first installation leaves only itself.
+ * Finds the revision whose values count, which is never a failed upgrade. A failed rollback can leave only superseded
+ * ones. If none has worked, it is the first installation.
  */
 export function workingRevision(revisions: readonly Revision[]): Revision | undefined {
-  const latest = revisions.at(-1);
-  if (latest?.status === 'uninstalled') return undefined;
-  return revisions.findLast(({ status }) => status === 'deployed' || status === 'superseded') ?? latest;
-}
-
-/** Returns the command that ends a failed or interrupted change. */
-export function undoCommand(helm: Helm, earlier: Revision | undefined): string {
-  const hasWorked = earlier !== undefined && !['failed', 'pending-install'].includes(earlier.status);
-  return hasWorked ? helm.suggest('rollback', earlier.number) : helm.suggest('uninstall');
-}
-
-function assertIsNotChanging(helm: Helm, revisions: readonly Revision[]): void {
-  const latest = revisions.at(-1);
-  if (latest?.status === 'uninstalling') {
-    const keep = helm.suggest('rollback', latest.number);
-    throw rejected(`an uninstall of the release was stopped; finish it, or keep the release with ${keep}`);
-  }
-  if (latest?.status.startsWith('pending-')) {
-    const undo = undoCommand(helm, workingRevision(revisions));
-    throw rejected(`Helm is changing the release, or was interrupted; wait for it, or run ${undo}`);
-  }
+  if (revisions.at(-1)?.status === 'uninstalled') return undefined;
+  const deployed = revisions.findLast(({ status }) => status === 'deployed');
+  return deployed ?? revisions.findLast(hasWorked) ?? revisions[0];
 }
 
 function assertIsOurs({ metadata: { labels = {}, annotations = {} } }: KubeObject): void {
@@ -90,13 +92,13 @@ export async function readRelease(helm: Helm, store: OpenedStore): Promise<Relea
   const configMap = await readIfExists(store, CONFIG_MAP, RELEASE);
   if (configMap) assertIsOurs(configMap);
   const revisions = await readRevisions(helm);
-  assertIsNotChanging(helm, revisions);
+  const latest = revisions.at(-1);
   const revision = workingRevision(revisions);
-  if (revision === undefined) return undefined;
+  if (revision === undefined || latest === undefined) return undefined;
   assertIsNoDowngrade(revision);
   const [values, manifest] = await Promise.all([
     readValues(helm, revision),
-    helm.read(['get', 'manifest', RELEASE, `--revision=${revision.number}`]),
+    readManifestText(helm, revision),
   ]);
-  return { ...revision, values, manifest };
+  return { ...revision, values, manifest, latest };
 }

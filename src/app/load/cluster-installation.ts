@@ -18,7 +18,7 @@ import {
 import { chooseInstallation, namesOf } from './releases.ts';
 import type { TickParser } from './tick-arguments.ts';
 
-const CRON_JOB = resourceType('batch', 'v1', 'CronJob', 'cronjobs');
+export const CRON_JOB = resourceType('batch', 'v1', 'CronJob', 'cronjobs');
 const CLUSTER_ROLE_BINDING = {
   ...resourceType('rbac.authorization.k8s.io', 'v1', 'ClusterRoleBinding', 'clusterrolebindings'),
   namespaced: false,

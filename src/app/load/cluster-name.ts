@@ -1,7 +1,11 @@
+import type { OpenedStore } from '#app/ports.ts';
 import type { Session } from './session.ts';
+
+export function clusterDescription({ description, contextName }: OpenedStore): string {
+  return contextName ? `${description} (context ${contextName})` : description;
+}
 
 /** Names the cluster that a command is about to change. During a move, two clusters have the same objects. */
 export function clusterName({ ref, store }: Session): string | undefined {
-  if (ref.kind !== 'cluster') return undefined;
-  return store.contextName ? `${store.description} (context ${store.contextName})` : store.description;
+  return ref.kind === 'cluster' ? clusterDescription(store) : undefined;
 }

@@ -18,7 +18,8 @@ import { escapeText } from '#render/text/escape-text.ts';
 import { diffAdvice } from './diff-advice.ts';
 
 function shown(text: string): string {
-  return `"${escapeText(withoutUrlPaths(text))}"`;
+  const withoutLogin = text.replace(/^(s3:\/\/).*@/i, '$1…@');
+  return `"${escapeText(withoutUrlPaths(withoutLogin))}"`;
 }
 
 function oneOf(words: readonly string[]): string {

@@ -1,4 +1,5 @@
 import { readDuration, readNamespace, readText, urlProblem } from '#app/config/parsers.ts';
+import { readBucket } from '#app/install/bucket.ts';
 import { type InstallDialog, type InstallDocument, install } from '#app/install/install.ts';
 import { sinkNames } from '#app/notify/delivery-text.ts';
 import { invalidOptions } from '#app/result.ts';
@@ -14,6 +15,7 @@ import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import { installPreviewText } from '#cli/output/install-text.ts';
 import { presentResult, printPreview } from '#cli/output/present.ts';
+import { type Interrupts, watchInterrupts } from './install-interrupts.ts';
 
 const FLAGS = {
   slack: optionalFlag(
@@ -29,7 +31,7 @@ const FLAGS = {
     ),
     variadic: ',',
   },
-  bucket: optionalFlag(readText, 'BUCKET', 'Store backups in this bucket, such as backups/production'),
+  bucket: optionalFlag(readBucket, 'BUCKET', 'Store backups in this bucket, such as s3://backups/production'),
   set: repeatedFlag('KEY=VALUE', "Set a chart value with Helm's syntax; KEY=null removes one"),
   values: repeatedFlag('FILE', 'Read chart values from this file'),
   'force-conflicts': switchFlag('Let Helm 4 overwrite fields that kubectl has changed'),
@@ -59,7 +61,7 @@ A first installation takes over no CronJob. A later call keeps all earlier value
     'Allow handovers and backups in one namespace': 'install --jobs-in shop --bucket backups/production',
   },
   exitCodes: {
-    1: 'the change was rejected or not confirmed, or Helm failed',
+    1: 'the change was rejected or not confirmed, or Helm failed or was interrupted',
     3: 'the release is installed, but no tick has succeeded or a test message has failed',
   },
   flags: FLAGS,
@@ -76,7 +78,9 @@ A first installation takes over no CronJob. A later call keeps all earlier value
       waitSeconds: flags.wait,
     };
     const { output, 'no-color': noColor } = flags;
-    const installing = install(io, options, dialogOf(io, flags));
+    const interrupts = watchInterrupts(io);
+    const ports = { ...io, isStopped: interrupts.isStopped };
+    const installing = install(ports, options, dialogOf(io, flags, interrupts));
     return presentResult(io, { output, 'no-color': noColor }, installing, ({ document }) =>
       resultText(document()),
     );
@@ -104,6 +108,14 @@ function podLogsQuestion({ confirm, stderr }: Io, flags: Flags): InstallDialog['
   };
 }
 
+/** The chart is stricter than the parser of URLs, and its error would name a value that the user has not set. */
+function slackUrlProblem(url: string): string | undefined {
+  if (/\s/.test(url)) return 'must be one URL';
+  const problem = urlProblem(url);
+  if (problem !== undefined || /^https?:\/\/[^#]+$/.test(url)) return problem;
+  return 'must start with https:// or http://, and contain no #';
+}
+
 async function readSlackUrl(io: Io, given: string | undefined): Promise<string | undefined> {
   if (given === undefined) return undefined;
   let text = given;
@@ -112,22 +124,23 @@ async function readSlackUrl(io: Io, given: string | undefined): Promise<string |
       (await io.askSecret?.("The webhook's URL (not shown):")) ??
       new TextDecoder().decode(await io.readStdin());
   const url = text.trim();
-  const problem = /\s/.test(url) ? 'must be one URL' : urlProblem(url);
+  const problem = slackUrlProblem(url);
   if (problem !== undefined) throw invalidOptions(`the value of --slack ${problem}`);
   return url;
 }
 
-function dialogOf(io: Io, flags: Flags): InstallDialog {
+function dialogOf(io: Io, flags: Flags, { startWriting }: Interrupts): InstallDialog {
   return {
     readSlackUrl: () => readSlackUrl(io, flags.slack),
     askPodLogs: podLogsQuestion(io, flags),
-    show(preview) {
-      printPreview(io, flags, preview.cluster, () => installPreviewText(preview));
+    show(preview, cluster) {
+      printPreview(io, flags, cluster, () => installPreviewText(preview));
     },
     async refusal() {
       if (flags.yes || (await io.confirm?.('Continue?'))) return undefined;
       return `nothing was changed${io.confirm ? '' : '; without a terminal, confirm with --yes'}`;
     },
+    onFirstWrite: startWriting,
     deployed({ notes }, { tick, chats }) {
       if (flags.output !== 'text') return;
       io.stdout.write(`${notes.trim()}\n`);

@@ -10,6 +10,8 @@ test.each([
   ['--set-string a=b', '--values FILE'],
   ['--reset-values', '--set KEY=null'],
   ['--jobs-in Shop', 'Shop'],
+  [`--bucket ${URL}`, 'write BUCKET/PREFIX or s3://BUCKET/PREFIX'],
+  ['--bucket s3://key:SECRET@vault/live', 'without an endpoint or a login'],
   [URL, 'unexpected argument "https://hooks.example/…"'],
   [`--slak=${URL}`, 'unknown flag --slak'],
   [`--slack ${URL} --slack ${URL}2`, 'is given twice'],

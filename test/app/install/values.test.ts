@@ -172,7 +172,16 @@ test.each([
   ['superseded deployed failed failed', 2],
   ['superseded superseded failed', 2],
   ['superseded uninstalled', undefined],
+  ['failed failed', 1],
+  ['deployed superseded failed', 1],
+  ['superseded failed-then-superseded failed', 1],
+  ['superseded uninstalling', 2],
+  ['deployed uninstalling', 1],
 ])('among the revisions "%s", the values of revision %s are kept', (statuses, expected) => {
-  const revisions = (statuses.match(/\w+/g) ?? []).map((status, index) => ({ status, number: index + 1 }));
+  const revisions = (statuses.match(/\S+/g) ?? []).map((states, index) => ({
+    number: index + 1,
+    status: states.split('-').at(-1),
+    description: states.startsWith('failed') ? 'Upgrade "minutehand" failed: conflict' : 'Upgrade complete',
+  }));
   expect(workingRevision(revisions)?.number).toBe(expected);
 });

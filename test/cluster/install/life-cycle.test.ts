@@ -13,7 +13,9 @@ testOnSite(
     await site.kubectl('create namespace bank');
 
     const first = await site.install('--slack -', { input: `${url}/services/SECRET\n` });
-    expect(first).toMatch(/^In the cluster .*https:\/\/127\.0\.0\.1.*\n\nInstall Minutehand /);
+    expect(first).toMatch(
+      /^In the cluster .*https:\/\/127\.0\.0\.1.* \(context .+\):\n\nInstall Minutehand /,
+    );
     expect(first).toMatch(/Can run any pod in +no namespace\n/);
     expect(first).toMatch(/\nA tick has succeeded\.\nThe test message was sent to default \(slack\)\.$/);
     expect(first).toContain('minutehand install --set health.podLogs=true');
@@ -34,8 +36,9 @@ testOnSite(
     expect(failed.code, failed.output).toBe(1);
     expect(failed.output).toContain('to undo it, run helm rollback minutehand 2 -n minutehand');
 
-    const third = await site.install(`--set heartbeat.url=${url}/SECRET -o json --wait 0s`);
-    expect(JSON.parse(third)).toMatchObject({
+    const third = await site.minutehand(`install --yes --set heartbeat.url=${url}/SECRET -o json --wait 0s`);
+    expect(third.code, third.output).toBe(0);
+    expect(JSON.parse(third.stdout)).toMatchObject({
       revision: 4,
       summary: {
         runsPodsIn: ['shop'],
@@ -46,7 +49,7 @@ testOnSite(
       earlierSummary: { heartbeat: false },
     });
     expect(await site.values()).not.toHaveProperty('monitoring');
-    expect(first + second + failed.output + third).not.toContain('SECRET');
+    expect(first + second + failed.output + third.output).not.toContain('SECRET');
 
     await site.kubectl('patch cronjob minutehand -n minutehand -p {"spec":{"suspend":true}}');
     if (major === 4) {
@@ -127,7 +130,7 @@ testOnSite(
     await site.kubectl('create -n shop -f -', cronJob);
     expect((await site.helm('uninstall minutehand')).code).toBe(1);
     const blocked = await site.minutehand('install --yes');
-    expect(blocked.output).toContain('keep the release with helm rollback minutehand 6 -n minutehand');
+    expect(blocked.output).toContain('to keep the release, run helm rollback minutehand 6 -n minutehand');
     await site.kubectl('delete cronjob payouts -n shop');
     await site.mustHelm('uninstall minutehand');
     await expect.poll(site.parts, { timeout: 60_000 }).toEqual([]);

@@ -41,7 +41,10 @@ async function newSite(helmProgram: string) {
   }
 
   /** A command that waits for a tick gets one every few seconds. */
-  async function minutehand(line: string, { bundle = sharedBundle(), input = '', env = {} } = {}) {
+  async function minutehand(
+    line: string,
+    { bundle = sharedBundle(), input = '', env = {}, startsTick = startTick } = {},
+  ) {
     const words = [bundle, ...line.split(' ')];
     const child = execa(process.execPath, words, { ...options, input, env: { ...options.env, ...env } });
     const isWaiting = new Promise((resolve) => {
@@ -51,7 +54,7 @@ async function newSite(helmProgram: string) {
     let isOpen = await Promise.race([isWaiting, hasEnded]);
     for (let pause = 1000; isOpen; pause = 6000) {
       isOpen = await Promise.race([sleep(pause, true), hasEnded]);
-      if (isOpen) await startTick();
+      if (isOpen) await startsTick();
     }
     const { exitCode: code, all: output, stdout } = await child;
     return { code, output, stdout };
@@ -116,14 +119,20 @@ async function newSite(helmProgram: string) {
 
 export type Site = Awaited<ReturnType<typeof newSite>>;
 
-const HELMS = { 3: otherVersion('helm-3', 'helm'), 4: HELM };
+export const HELMS = { 3: otherVersion('helm-3', 'helm'), 4: HELM };
 
 /** Defines a test on an empty cluster with Helm 4. A long run repeats it with Helm 3. */
-export function testOnSite(title: string, run: (site: Site, major: 3 | 4) => Promise<void>) {
+export function testOnSite(
+  title: string,
+  run: (site: Site, major: 3 | 4) => Promise<void>,
+  { needsHelm3 = false } = {},
+) {
   for (const major of withRepetitions<3 | 4>([4], [3])) {
     const program = HELMS[major];
     const isMissing =
-      !program || missingReason(readAssets(), [...REQUIRED, 'kube-controller-manager']) !== undefined;
+      !program ||
+      (needsHelm3 && !HELMS[3]) ||
+      missingReason(readAssets(), [...REQUIRED, 'kube-controller-manager']) !== undefined;
     const name = `${title} (needs Helm ${major} and npm run cluster:setup)`;
     test.skipIf(isMissing)(name, { timeout: 900_000 * TIMEOUT_FACTOR }, async () => {
       await run(await newSite(program), major);

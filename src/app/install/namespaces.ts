@@ -1,0 +1,150 @@
+/** Deals with the namespaces that the values name, and that the cluster lacks. */
+
+import { objectsIn } from '#app/load/list.ts';
+import type { OpenedStore } from '#app/ports.ts';
+import { invalidOptions, type MinutehandError, type Notice, notice } from '#app/result.ts';
+import type { JsonObject } from '#core/object/object.ts';
+import { scalarTextsAt } from '#core/object/value-at.ts';
+import { nearestName } from '#core/text/nearest-name.ts';
+import { NAMESPACE, readIfExists } from './cluster.ts';
+import { type ClusterChoice, commandText } from './commands.ts';
+import { RELEASE } from './helm.ts';
+import type { ValueFlags } from './values.ts';
+
+/** Helm's `--set` would not read such a name as text. */
+const NOT_TEXT = /^(\d+|true|false|null)$/;
+
+interface Host {
+  readonly store: OpenedStore;
+  readonly cluster: ClusterChoice;
+}
+
+export interface MissingNamespace {
+  readonly name: string;
+  /** It still exists, but accepts no new object. */
+  readonly isTerminating: boolean;
+}
+
+export async function findMissingNamespaces(
+  store: OpenedStore,
+  names: readonly string[],
+): Promise<readonly MissingNamespace[]> {
+  const missing: MissingNamespace[] = [];
+  for (const name of new Set(names)) {
+    const namespace = await readIfExists(store, NAMESPACE, name);
+    const isTerminating = namespace?.metadata.deletionTimestamp !== undefined;
+    // The command creates the release's own namespace.
+    if (isTerminating || (namespace === undefined && name !== RELEASE)) missing.push({ name, isTerminating });
+  }
+  return missing;
+}
+
+export function creationCommands(
+  cluster: ClusterChoice,
+  missing: readonly MissingNamespace[],
+): readonly string[] {
+  return missing.flatMap(({ name, isTerminating }) => {
+    const wait = commandText(cluster, 'kubectl', [
+      'wait',
+      '--for=delete',
+      `namespace/${name}`,
+      '--timeout=10m',
+    ]);
+    const create = commandText(cluster, 'kubectl', ['create', 'namespace', name]);
+    return isTerminating ? [wait, create] : [create];
+  });
+}
+
+export async function assertNamespacesExist(
+  { store, cluster }: Host,
+  names: readonly string[],
+): Promise<void> {
+  const [missing] = await findMissingNamespaces(store, names);
+  if (missing === undefined) return;
+  const subject = `nothing was changed: the namespace ${missing.name}`;
+  if (missing.isTerminating) throw invalidOptions(`${subject} is being deleted; wait until it is gone`);
+  const others = objectsIn(await store.list(NAMESPACE, { optional: true, records: 'none' }));
+  const nearest = nearestName(
+    missing.name,
+    others.map(({ metadata }) => metadata.name),
+  );
+  const otherFix =
+    nearest === undefined
+      ? 'leave it out of --jobs-in, --set and --values, or'
+      : `did you mean ${nearest}? Otherwise`;
+  const [create] = creationCommands(cluster, [missing]);
+  throw invalidOptions(`${subject} does not exist; ${otherFix} create it with ${create}`);
+}
+
+function without(names: readonly string[], deleted: readonly MissingNamespace[]): readonly string[] {
+  return names.filter((name) => !deleted.some((one) => one.name === name));
+}
+
+function deletionText(deleted: readonly MissingNamespace[]): string {
+  const names = deleted.map(({ name }) => name).join(', ');
+  return deleted.length === 1 ? `the namespace ${names} was deleted` : `the namespaces ${names} were deleted`;
+}
+
+function emptyListError(
+  cluster: ClusterChoice,
+  key: string,
+  deleted: readonly MissingNamespace[],
+): MinutehandError {
+  const problem = `${deletionText(deleted)}, and an empty ${key} would mean all namespaces`;
+  return invalidOptions(`nothing was changed: ${problem}`, [
+    `fix: before you repeat the command, run ${creationCommands(cluster, deleted).join(' && ')}`,
+    'or move the release to another namespace: repeat the command with --jobs-in NAMESPACE',
+  ]);
+}
+
+/** It is the user's decision to stop watching a namespace, which a restore may be about to bring back. */
+function watchedListError(
+  cluster: ClusterChoice,
+  remaining: readonly string[],
+  deleted: readonly MissingNamespace[],
+  { jobsIn }: ValueFlags,
+): MinutehandError {
+  const problem = `nothing was changed: ${deletionText(deleted)}, and must be taken out of config.namespaces`;
+  const create = `before you repeat the command, run ${creationCommands(cluster, deleted).join(' && ')}`;
+  if (remaining.some((name) => NOT_TEXT.test(name)))
+    return invalidOptions(problem, [`fix: ${create}`, 'or set config.namespaces in a file of --values']);
+  const ofJobs = jobsIn.flatMap((name) => ['--jobs-in', name]);
+  const setting = `config.namespaces={${remaining.join(',')}}`;
+  const command = commandText(cluster, 'minutehand', ['install', ...ofJobs, '--set', setting]);
+  return invalidOptions(problem, [`fix: with your other flags, run ${command}`]);
+}
+
+function dropWarning(cluster: ClusterChoice, deleted: MissingNamespace): Notice {
+  const install = commandText(cluster, 'minutehand', ['install', '--jobs-in', deleted.name]);
+  const command = [...creationCommands(cluster, [deleted]), install].join(' && ');
+  const change = `${deletionText([deleted])}, so this drops it from workloadNamespaces`;
+  return notice(`${change}; to add it again, run ${command}`, 'warning');
+}
+
+/**
+ * Drops the deleted namespaces from the stored `workloadNamespaces`. It never empties a list, because an empty one means
+ * all namespaces. A name or a list that the call itself gives is left to `assertNamespacesExist`.
+ */
+export async function dropDeletedNamespaces(
+  { store, cluster }: Host,
+  values: JsonObject,
+  flags: ValueFlags,
+): Promise<{ readonly values: JsonObject; readonly warnings: readonly Notice[] }> {
+  async function readList(key: string) {
+    const names = flags.given.names(key) ? [] : scalarTextsAt(values, ...key.split('.'));
+    const stored = names.filter((name) => name !== RELEASE && !flags.jobsIn.includes(name));
+    const deleted = await findMissingNamespaces(store, stored);
+    const remaining = without(names, deleted);
+    if (deleted.length > 0 && remaining.length === 0) throw emptyListError(cluster, key, deleted);
+    return { deleted, remaining };
+  }
+
+  const permitted = await readList('workloadNamespaces');
+  const watched = await readList('config.namespaces');
+  if (watched.deleted.length > 0) throw watchedListError(cluster, watched.remaining, watched.deleted, flags);
+  if (permitted.deleted.length === 0) return { values, warnings: [] };
+  return {
+    values: { ...values, workloadNamespaces: [...permitted.remaining] },
+    warnings: permitted.deleted.map((one) => dropWarning(cluster, one)),
+  };
+}

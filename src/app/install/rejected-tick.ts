@@ -1,0 +1,26 @@
+/** A tick's Job that a policy or a quota rejects leaves only an event about the CronJob. */
+
+import { CRON_JOB } from '#app/load/cluster-installation.ts';
+import { objectsIn } from '#app/load/list.ts';
+import type { OpenedStore } from '#app/ports.ts';
+import { listWarnings } from '#app/query/read-health.ts';
+import { createdAt } from '#core/decide/stuck-run.ts';
+import { keyIn } from '#core/object/key.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { eventTime, warningsAbout } from '#kubernetes/pods/pod-cause.ts';
+import { RELEASE } from './helm.ts';
+
+/** Returns the latest rejection, unless the CronJob or one of its Jobs was created after it. */
+export async function readRejection(
+  store: OpenedStore,
+  jobs: readonly KubeObject[],
+): Promise<KubeObject | undefined> {
+  const events = objectsIn(await listWarnings({ store }, RELEASE));
+  const warnings = warningsAbout(events, (name, kind) => kind === CRON_JOB.kind && name === RELEASE);
+  const rejection = warnings.find(({ reason }) => reason === 'FailedCreate');
+  if (rejection === undefined) return undefined;
+  const cronJob = await store.get(CRON_JOB, keyIn(CRON_JOB, RELEASE, RELEASE));
+  const created = cronJob.state === 'found' ? [cronJob.object, ...jobs] : jobs;
+  const rejectedAt = eventTime(rejection) ?? Number.POSITIVE_INFINITY;
+  return created.some((one) => (createdAt(one) ?? 0) > rejectedAt) ? undefined : rejection;
+}

@@ -1,0 +1,193 @@
+/** Finds the commands that undo a change, and that work in the state in which it has left the cluster. */
+
+import { hasGaps, objectsIn } from '#app/load/list.ts';
+import { MinutehandError, type Notice, notice } from '#app/result.ts';
+import { type Handover, handoverOf } from '#core/kind/handover.ts';
+import { compareKeys, keyText } from '#core/object/key.ts';
+import type { JsonObject, ObjectKey } from '#core/object/object.ts';
+import { memberAt, scalarTextsAt } from '#core/object/value-at.ts';
+import { type ClusterChoice, commandText } from './commands.ts';
+import { conflictArguments, isHelm3, RELEASE } from './helm.ts';
+import { namespacesOf, objectsOnlyIn, readManifest } from './manifest.ts';
+import { creationCommands, findMissingNamespaces } from './namespaces.ts';
+import type { InstallSession } from './prepare.ts';
+import {
+  hasWorked,
+  isChanging,
+  type Release,
+  type Revision,
+  readManifestText,
+  readRevisions,
+  readValues,
+} from './release.ts';
+
+function uninstallCommand(cluster: ClusterChoice, flags: readonly string[] = []): string {
+  return commandText(cluster, 'helm', ['uninstall', RELEASE, '-n', RELEASE, ...flags]);
+}
+
+function rollbackCommand(
+  cluster: ClusterChoice,
+  { number }: Revision,
+  flags: readonly string[] = [],
+): string {
+  return commandText(cluster, 'helm', ['rollback', RELEASE, String(number), '-n', RELEASE, ...flags]);
+}
+
+function deletionCommands(cluster: ClusterChoice, keys: readonly ObjectKey[]): readonly string[] {
+  const byNamespace = Map.groupBy(keys, ({ namespace }) => namespace);
+  return [...byNamespace].map(([namespace, objects]) => {
+    const names = objects.map(
+      ({ kind, group, name }) => `${kind.toLowerCase()}${group && `.${group}`}/${name}`,
+    );
+    const scope = namespace === '' ? [] : ['-n', namespace];
+    return commandText(cluster, 'kubectl', ['delete', ...names, '--ignore-not-found', ...scope]);
+  });
+}
+
+/**
+ * Helm 3 rejects a rollback if an object exists that the latest revision lacks, and a failed upgrade has not deleted such
+ * objects. The rollback creates them again.
+ */
+async function findObstacles(
+  { helm }: InstallSession,
+  target: Release,
+  latest: Revision,
+): Promise<readonly ObjectKey[]> {
+  if (latest.status === 'deployed' || !(await isHelm3(helm))) return [];
+  return objectsOnlyIn([target.manifest], [await readManifestText(helm, latest)]);
+}
+
+/** Under Helm 4 it always forces conflicts, as Helm 3 does, because any edit with kubectl would stop it halfway. */
+async function rollbackAdvice(
+  session: InstallSession,
+  purpose: string,
+  target: Release,
+  latest: Revision,
+): Promise<readonly string[]> {
+  const { ports, store, helm, cluster } = session;
+  const manifest = await readManifest(ports, target.manifest);
+  const missing = await findMissingNamespaces(store, namespacesOf(manifest));
+  const commands = [
+    ...creationCommands(cluster, missing),
+    ...deletionCommands(cluster, await findObstacles(session, target, latest)),
+    rollbackCommand(cluster, target, await conflictArguments(helm)),
+  ];
+  const resumes = memberAt(target.values, 'suspend') === true ? '' : ', so it resumes paused ticks';
+  return [
+    `${purpose}, run ${commands.join(' && ')}`,
+    `the rollback overwrites edits made with kubectl${resumes}`,
+  ];
+}
+
+/** Lists the handed-over schedules in the namespaces that the release watches. */
+async function findHandovers(
+  { ports, store }: InstallSession,
+  values: JsonObject,
+): Promise<readonly Handover[]> {
+  const watched = scalarTextsAt(values, 'config', 'namespaces');
+  const handovers: Handover[] = [];
+  for (const kind of ports.kinds.filter(({ rules }) => rules.handover)) {
+    const listing = await store.list(kind.resource, { records: 'none', optional: true });
+    if (listing.state === 'unreadable' || hasGaps(listing))
+      throw new MinutehandError('Unavailable', `the ${kind.resource.plural} cannot be read`);
+    handovers.push(...objectsIn(listing).flatMap((object) => handoverOf(kind, object) ?? []));
+  }
+  const selected = handovers.filter(({ key }) => watched.length === 0 || watched.includes(key.namespace));
+  return selected.sort((a, b) => compareKeys(a.key, b.key));
+}
+
+/** Without the value `handover`, the release has no hook. Helm accepts no upgrade while the release is changing. */
+function afterHandBack(cluster: ClusterChoice, values: JsonObject, latest: Revision): string {
+  const uninstall = uninstallCommand(cluster);
+  if (scalarTextsAt(values, 'handover').length === 0) return `then run ${uninstall}`;
+  if (isChanging(latest)) return 'then repeat the command, which prints the uninstall';
+  const removeHook = commandText(cluster, 'minutehand', [
+    'install',
+    '--set',
+    'handover=null',
+    '--wait',
+    '0s',
+  ]);
+  return `then run ${removeHook} && ${uninstall}`;
+}
+
+/** The uninstall's hook looks for handovers, but from a tick's pod, which may be unable to start. This takes its place. */
+async function uninstallAdvice(
+  session: InstallSession,
+  purpose: string,
+  latest: Revision,
+): Promise<readonly string[]> {
+  const { helm, cluster } = session;
+  const values = await readValues(helm, latest);
+  const handovers = await findHandovers(session, values);
+  if (handovers.length === 0) return [`${purpose}, run ${uninstallCommand(cluster, ['--no-hooks'])}`];
+  return [
+    `${purpose}, first hand back these schedules, or they stay suspended:`,
+    ...handovers.map(({ key, handBack }) => `${keyText(key)}: ${handBack}`),
+    afterHandBack(cluster, values, latest),
+  ];
+}
+
+/** An outage must not hide the failure that the advice is for. */
+async function adviceOr(plain: string, advice: Promise<readonly string[]>): Promise<readonly string[]> {
+  try {
+    return await advice;
+  } catch (error) {
+    if (!(error instanceof MinutehandError)) throw error;
+    return [plain, `that command may need more steps, which were not checked: ${error.message}`];
+  }
+}
+
+function checkedUninstall(
+  session: InstallSession,
+  purpose: string,
+  latest: Revision,
+): Promise<readonly string[]> {
+  const plain = `${purpose}, run ${uninstallCommand(session.cluster)}`;
+  return adviceOr(plain, uninstallAdvice(session, purpose, latest));
+}
+
+/** Returns the lines that lead from the latest revision back to the last one that worked, or to no release. */
+export function undoAdvice(
+  session: InstallSession,
+  purpose: string,
+  latest: Revision,
+): Promise<readonly string[]> {
+  const { cluster, earlier } = session;
+  if (earlier === undefined || !hasWorked(earlier)) return checkedUninstall(session, purpose, latest);
+  const plain = `${purpose}, run ${rollbackCommand(cluster, earlier)}`;
+  return adviceOr(plain, rollbackAdvice(session, purpose, earlier, latest));
+}
+
+/** Helm compares an upgrade with the last deployed revision, so it keeps what only a failed one has created, such as a role. */
+export async function leftoverWarnings(
+  { helm, cluster, earlier }: InstallSession,
+  nextManifest: string,
+): Promise<readonly Notice[]> {
+  if (earlier === undefined || earlier.latest.number === earlier.number) return [];
+  const failed = (await readRevisions(helm)).filter(({ number }) => number > earlier.number);
+  const manifests = await Promise.all(failed.map((one) => readManifestText(helm, one)));
+  const leftovers = objectsOnlyIn(manifests, [earlier.manifest, nextManifest]);
+  if (leftovers.length === 0) return [];
+  const command = deletionCommands(cluster, leftovers).join(' && ');
+  const problem = 'a failed upgrade may have left objects that these values do not need';
+  return [notice(`${problem}; to remove them after this change, run ${command}`, 'warning')];
+}
+
+export async function assertIsNotChanging(session: InstallSession): Promise<void> {
+  const latest = session.earlier?.latest;
+  if (latest === undefined || !isChanging(latest)) return;
+  if (latest.status === 'uninstalling') {
+    const finish = await checkedUninstall(session, 'to finish it', latest);
+    const keep = await undoAdvice(session, 'to keep the release', latest);
+    throw new MinutehandError(
+      'Rejected',
+      'an uninstall of the release was stopped',
+      [],
+      [...finish, ...keep],
+    );
+  }
+  const undo = await undoAdvice(session, 'to undo an interrupted change', latest);
+  const problem = 'Helm is changing the release, or was interrupted; wait for it, or undo that change';
+  throw new MinutehandError('Rejected', problem, [], undo);
+}

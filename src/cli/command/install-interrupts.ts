@@ -1,0 +1,37 @@
+/** Makes Ctrl-C during `install` say what is left. */
+
+import { notice } from '#app/result.ts';
+import type { Io } from '#cli/io.ts';
+import { printNotice } from '#cli/output/stderr.ts';
+
+const UNCHANGED = 'the command was interrupted, and nothing was changed; to continue, repeat the command';
+const STOPPING = 'stopping after the current step; press Ctrl-C again to end at once';
+const ABANDONED =
+  'the command was interrupted, and may have changed some objects; repeat the command, which continues or prints the way back';
+
+export interface Interrupts {
+  readonly isStopped: () => boolean;
+  /** From now on, the first signal only asks the command to stop, so that Helm can record how far it has come. */
+  readonly startWriting: () => void;
+}
+
+/** Unlike `io.isStopped`, this cancels no reads, which the command needs to find the way back. */
+export function watchInterrupts(io: Io): Interrupts {
+  let isWriting = false;
+  let isStopped = false;
+  io.onSignal?.(() => {
+    const mustEnd = !isWriting || isStopped;
+    const ending = notice(isWriting ? ABANDONED : UNCHANGED, 'error');
+    isStopped = true;
+    // The line has a question, or the terminal's ^C.
+    if (io.stderr.isTerminal) io.stderr.write('\n');
+    printNotice(io, mustEnd ? ending : notice(STOPPING));
+    return mustEnd ? 'end' : 'continue';
+  });
+  return {
+    isStopped: () => isStopped,
+    startWriting() {
+      isWriting = true;
+    },
+  };
+}
