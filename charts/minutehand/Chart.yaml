@@ -12,3 +12,5 @@ dependencies:
   - name: job-backup-strategy-crd
     version: 1.0.0
     condition: crds.jobBackupStrategy,rbac.create
+  - name: backup-scripts
+    version: 1.0.0

@@ -14,8 +14,8 @@ const BUILD_DIRECTORY: string = join(
 );
 export const BUILT_CHART: string = join(BUILD_DIRECTORY, 'chart');
 
-/** The values of a ConfigMap may have 1 MiB in all. */
-const PART_BYTES = 1_000_000;
+/** A request has a part in base64, which is a third larger. By default, nginx rejects a request above 1 MiB. */
+const PART_BYTES = 600_000;
 /** Higher levels take seconds, and save a twentieth. Every tick unpacks the archive, which takes twice as long with Brotli. */
 const LEVEL = 15;
 

@@ -44,7 +44,7 @@
 {{- end }}
 {{- end }}
 
-{{- $allScripts := $.Files.Get "files/scripts.yaml" | fromYaml }}
+{{- $allScripts := (index $.Subcharts "backup-scripts").Files.Get "scripts.yaml" | fromYaml }}
 {{- $storageImage := include "minutehand.image" (dict "root" $ "image" $backups.storageImage) }}
 {{- $officialImages := include "minutehand.image" (dict "root" $ "image" "docker.io/library/") }}
 {{- /* Older Backups need their strategy also after a change of the classes or the destination. */}}

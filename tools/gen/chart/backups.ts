@@ -13,6 +13,9 @@ export const CLASS_TYPES: Readonly<Record<string, object>> = {
   ),
 };
 
+/** Helm's record of a release has no files of subcharts. That keeps it a quarter smaller, and well below 1 MiB. */
+export const SCRIPTS_CHART = { name: 'backup-scripts', version: '1.0.0' } as const;
+
 /** The template puts the scripts back into the strategies, which here have only their names. */
 export function chartBackups(): object {
   const strategies = shippedStrategies().map(({ metadata, spec }) => [

@@ -3,7 +3,7 @@ import { stringify } from 'yaml';
 import { policyFiles } from '#test/system/policies/read-policies.ts';
 import type { Generated } from '#tools/gen/generated.ts';
 import { allScripts, compactYaml } from '#tools/gen/strategies.ts';
-import { chartBackups } from './backups.ts';
+import { chartBackups, SCRIPTS_CHART } from './backups.ts';
 import { chartCrds, dependencyOn, SUBCHARTS, subchartCrd, subchartFile } from './crds.ts';
 import { chartRbac } from './rbac.ts';
 import { chartReadme } from './readme.ts';
@@ -30,7 +30,7 @@ function admissionPolicies(forAccount: boolean): string {
 export const CHART: readonly Generated[] = [
   file('Chart.yaml', 'package.json', (source) => {
     const { name, description, version } = JSON.parse(read(source));
-    const dependencies = SUBCHARTS.map(dependencyOn);
+    const dependencies = [...SUBCHARTS.map(dependencyOn), SCRIPTS_CHART];
     return stringify({ apiVersion: 'v2', name, description, version, appVersion: version, dependencies });
   }),
   file('README.md', 'charts/minutehand/values.yaml', (source) => chartReadme(read(source))),
@@ -44,7 +44,12 @@ export const CHART: readonly Generated[] = [
     file(`charts/${subchart.name}/crds/crd.yaml`, 'policies/crd', () => subchartCrd(subchart)),
   ]),
   file('files/backups.yaml', 'tools/gen/strategies.ts', () => compactYaml(chartBackups())),
-  file('files/scripts.yaml', 'charts/minutehand/scripts', () => compactYaml(allScripts())),
+  file(`charts/${SCRIPTS_CHART.name}/Chart.yaml`, 'tools/gen/chart/backups.ts', () =>
+    stringify({ apiVersion: 'v2', ...SCRIPTS_CHART, description: "The strategies' scripts" }),
+  ),
+  file(`charts/${SCRIPTS_CHART.name}/scripts.yaml`, 'charts/minutehand/scripts', () =>
+    compactYaml(allScripts()),
+  ),
   file('files/cron-job.yaml', 'examples/cluster/base/cron-job.yaml'),
   file('files/lease-role.yaml', 'examples/cluster/lease/role.yaml'),
   file('files/rules.yaml', 'examples/monitoring/rules.yaml'),
