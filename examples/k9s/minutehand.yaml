@@ -1,5 +1,5 @@
-# Keys for the CronJobs and Plans in k9s. Copy this file to ~/.config/k9s/plugins/, or add its
-# entries to the plugins.yaml that `k9s info` names. minutehand and less must be on the PATH.
+# Keys for the CronJobs and Plans in k9s. Add these entries to the plugins.yaml
+# that `k9s info` names. minutehand and less must be on the PATH.
 #
 # k9s replaces the words with a $, but not "$@". It clears the screen when a command ends,
 # so each one ends in a pager or waits for Enter.
