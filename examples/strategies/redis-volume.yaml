@@ -21,6 +21,7 @@ spec:
     pod:
       automountServiceAccountToken: false
       enableServiceLinks: false
+      nodeSelector: { kubernetes.io/os: linux }
       securityContext:
         runAsNonRoot: true
         runAsUser: 999

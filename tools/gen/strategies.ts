@@ -285,6 +285,7 @@ function defaults(onVolume: boolean): object {
     pod: {
       automountServiceAccountToken: false,
       enableServiceLinks: false,
+      nodeSelector: { 'kubernetes.io/os': 'linux' },
       securityContext: {
         runAsNonRoot: true,
         runAsUser: 999,

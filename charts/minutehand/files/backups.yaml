@@ -85,6 +85,7 @@ strategies:
       pod:
         automountServiceAccountToken: false
         enableServiceLinks: false
+        nodeSelector: { kubernetes.io/os: linux }
         securityContext:
           runAsNonRoot: true
           runAsUser: 999
@@ -487,6 +488,7 @@ strategies:
       pod:
         automountServiceAccountToken: false
         enableServiceLinks: false
+        nodeSelector: { kubernetes.io/os: linux }
         securityContext:
           runAsNonRoot: true
           runAsUser: 999
@@ -874,6 +876,7 @@ strategies:
       pod:
         automountServiceAccountToken: false
         enableServiceLinks: false
+        nodeSelector: { kubernetes.io/os: linux }
         securityContext:
           runAsNonRoot: true
           runAsUser: 999
@@ -1192,6 +1195,7 @@ strategies:
       pod:
         automountServiceAccountToken: false
         enableServiceLinks: false
+        nodeSelector: { kubernetes.io/os: linux }
         securityContext:
           runAsNonRoot: true
           runAsUser: 999
@@ -1525,6 +1529,7 @@ strategies:
       pod:
         automountServiceAccountToken: false
         enableServiceLinks: false
+        nodeSelector: { kubernetes.io/os: linux }
         securityContext:
           runAsNonRoot: true
           runAsUser: 999
@@ -2015,6 +2020,7 @@ strategies:
       pod:
         automountServiceAccountToken: false
         enableServiceLinks: false
+        nodeSelector: { kubernetes.io/os: linux }
         securityContext:
           runAsNonRoot: true
           runAsUser: 999

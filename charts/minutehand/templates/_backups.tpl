@@ -1,6 +1,10 @@
 {{/* Turns the value backups.pods into the BackupClass parameter minutehand.dev/job. */}}
 {{- define "minutehand.jobSettings" -}}
 {{- $pod := pick . "serviceAccountName" "nodeSelector" "tolerations" "affinity" "priorityClassName" "imagePullSecrets" "securityContext" }}
+{{- if and (include "minutehand.namesOs" .) (not (hasKey (.nodeSelector | default dict) "kubernetes.io/os")) }}
+{{- /* null removes the strategy's default. */}}
+{{- $_ := set $pod "nodeSelector" (set (.nodeSelector | default dict) "kubernetes.io/os" nil) }}
+{{- end }}
 {{- $container := pick . "resources" "env" }}
 {{- $metadata := pick . "labels" "annotations" }}
 {{- $volumes := list }}

@@ -35,6 +35,14 @@ metadata:
 {{- if .Capabilities.APIVersions.Has "security.openshift.io/v1" }}true{{ end }}
 {{- end }}
 
+{{/* Takes values with nodeSelector and affinity. Not empty if they name an operating system, which replaces the default of Linux. */}}
+{{- define "minutehand.namesOs" -}}
+{{- $affinity := toJson (.affinity).nodeAffinity }}
+{{- range $label := list "kubernetes.io/os" "beta.kubernetes.io/os" }}
+{{- if or (hasKey ($.nodeSelector | default dict) $label) (contains (printf `"key":%q` $label) $affinity) }}true{{ end }}
+{{- end }}
+{{- end }}
+
 {{/* The kinds whose handed-over schedules the account may run. */}}
 {{- define "minutehand.handover" -}}
 {{- $kinds := list }}

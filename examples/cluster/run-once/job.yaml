@@ -29,6 +29,8 @@ spec:
       serviceAccountName: minutehand-reconcile
       automountServiceAccountToken: true
       enableServiceLinks: false
+      nodeSelector:
+        kubernetes.io/os: linux
       restartPolicy: Never
       # A hung tick ends before the next one is due. The kubelet keeps the pod and its log.
       activeDeadlineSeconds: 50

@@ -181,7 +181,7 @@ function define() {
     expect(spec.activeDeadlineSeconds).toBe(600);
     expect(spec.template.spec).toMatchObject({
       serviceAccountName: 'backup',
-      nodeSelector: { pool: 'batch' },
+      nodeSelector: { pool: 'batch', 'kubernetes.io/os': 'linux' },
       securityContext: { runAsUser: 1000650000, runAsNonRoot: true },
       containers: [
         { image: 'registry.example/rclone:1', resources: { requests: { cpu: '200m', memory: '128Mi' } } },

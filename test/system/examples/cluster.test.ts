@@ -37,6 +37,7 @@ const WANTED = {
           serviceAccountName: 'minutehand-reconcile',
           automountServiceAccountToken: true,
           enableServiceLinks: false,
+          nodeSelector: { 'kubernetes.io/os': 'linux' },
           restartPolicy: 'Never',
           activeDeadlineSeconds: 50,
           terminationGracePeriodSeconds: 3,

@@ -76,7 +76,10 @@ describeWith(['helm'], "the chart's classes", () => {
     const spec = { applicationRef: referenceTo(application), backupClassName: 'postgres-17' };
     const classes = { 'postgres-17': { pods: { nodeSelector: { pool: 'large' } } } };
     const job = jobIn(await run('plan', [application, backupJob({}, { spec })], { pods, classes }));
-    expect(job.spec.template.spec).toMatchObject({ ...pods, nodeSelector: { pool: 'large', disk: 'ssd' } });
+    expect(job.spec.template.spec).toMatchObject({
+      ...pods,
+      nodeSelector: { pool: 'large', disk: 'ssd', 'kubernetes.io/os': 'linux' },
+    });
   });
 
   const stored = (application) => {
