@@ -106,9 +106,17 @@ metadata:
 {{- $_ := set $config "notifications" (set ($config.notifications | default dict) "sinks" (prepend $sinks $sink)) }}
 {{- end }}
 {{- with (.Values.notifications).excludeNamespaces }}
+{{- $fix := "write a list of names, with * for any characters, such as [pr-*] in a file or '{pr-*}' with --set" }}
+{{- if kindIs "string" . }}{{ fail (printf "notifications.excludeNamespaces is not a list; %s" $fix) }}{{ end }}
+{{- /* Helm reads {} in --set as a list with one empty name. */}}
+{{- with compact . }}
+{{- range . }}
+{{- if not (regexMatch "^[a-z0-9*]([-a-z0-9*]{0,61}[a-z0-9*])?$" .) }}{{ fail (printf "notifications.excludeNamespaces has %q, which matches no namespace; %s" . $fix) }}{{ end }}
+{{- end }}
 {{- $notifications := $config.notifications | default dict }}
 {{- $_ := set $notifications "excludeNamespaces" (concat . ($notifications.excludeNamespaces | default list)) }}
 {{- $_ = set $config "notifications" $notifications }}
+{{- end }}
 {{- end }}
 {{- range $sinks }}
 {{- if and .body (ne .type "webhook") }}{{ fail (printf "the sink %s has a body, so it needs type: webhook" .name) }}{{ end }}

@@ -19,6 +19,8 @@ export interface AlertSummary {
   readonly alertAfterSeconds: number;
   /** A chat without `alertAfter`, whose wait also depends on the job's runs. */
   readonly defaultWait: boolean;
+  /** The sink's own, and those of all sinks. */
+  readonly excludeNamespaces: readonly string[];
 }
 
 /** What a release does, and what its account may do. It has no URL. */
@@ -44,10 +46,12 @@ export interface ReleaseSummary {
 }
 
 function summarizeSink(sink: SinkSettings, config: Config): AlertSummary {
+  const shared = sink.namespaces ? [] : (config.notifications?.excludeNamespaces ?? []);
   return {
     type: sink.type,
     alertAfterSeconds: alertAfterOf(sink, config),
     defaultWait: hasDefaultWait(sink, config),
+    excludeNamespaces: [...shared, ...(sink.excludeNamespaces ?? [])],
   };
 }
 

@@ -10,6 +10,9 @@ import type { ClusterOptions } from '#app/ports.ts';
 import { type Notice, notice } from '#app/result.ts';
 import { RELEASE } from './helm.ts';
 
+const REPLACE_URL =
+  'if the URL is wrong, repeat the command with --slack -, or correct it in your own Secret';
+
 /** It copies the live CronJob, because `helm template` does not know the cluster's platform. */
 export async function testChats(
   host: TestHost,
@@ -38,5 +41,7 @@ export function testNotices(
     namespace: RELEASE,
     names,
   });
-  return [...problems, notice(`to test again, run ${command}`)];
+  // The chart gives this name to the sink of --slack.
+  const replacement = admitted && names.includes('default') ? [notice(REPLACE_URL)] : [];
+  return [...problems, ...replacement, notice(`to test again, run ${command}`)];
 }

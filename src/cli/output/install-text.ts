@@ -19,9 +19,14 @@ function programText({ image, storedProgram }: ReleaseSummary): string {
   return storedProgram ? `in ConfigMaps, on ${image}` : image;
 }
 
-function sinkText({ type, alertAfterSeconds, defaultWait }: AlertSummary): string {
+function waitText({ type, alertAfterSeconds, defaultWait }: AlertSummary): string {
   if (defaultWait) return `${type}, after the default wait`;
   return alertAfterSeconds === 0 ? type : `${type}, after ${spanText(alertAfterSeconds)} without a success`;
+}
+
+function sinkText(sink: AlertSummary): string {
+  const excluded = sink.excludeNamespaces.join(' ');
+  return excluded === '' ? waitText(sink) : `${waitText(sink)}, except for the namespaces ${excluded}`;
 }
 
 function defaultWaitLines({ alerts }: ReleaseSummary): readonly string[] {

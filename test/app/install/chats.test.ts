@@ -76,3 +76,8 @@ test.each([
     ]);
   },
 );
+
+test("a failed test of the chart's own chat says how to replace its URL", () => {
+  const sinks = [{ name: 'default', type: 'slack', error: 'the response was 404' }];
+  expect(testNotices({ admitted: true, sinks }, {})[1].message).toContain('--slack -');
+});

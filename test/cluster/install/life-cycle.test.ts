@@ -20,10 +20,12 @@ testOnSite(
     expect(await site.mustHelm('test minutehand --logs')).toContain('default (slack): sent');
     expect(received.map(({ path }) => path)).toEqual(['/services/SECRET', '/services/SECRET']);
 
-    const second = await site.install('--jobs-in shop --bucket backups/production --wait 0s');
+    const second = await site.install(
+      '--jobs-in shop --bucket backups/production --wait 0s --set notifications.excludeNamespaces={pr-*}',
+    );
     expect(second).toMatch(/Can run any pod in +shop \(was: no namespace\)\n/);
     expect(second).toMatch(
-      /Backups +backups\/production \(was: off\)\n +Alerts +slack, after the default wait\n.*\n\nThe default wait is 35 min /,
+      /Backups +backups\/production \(was: off\)\n +Alerts +slack, after the default wait, except for the namespaces pr-\* \(was: slack, after the default wait\)\n.*\n\nThe default wait is 35 min /,
     );
     expect(second).toContain('Set heartbeat.url in a file, and run minutehand install --values FILE');
 

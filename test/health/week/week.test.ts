@@ -229,7 +229,7 @@ test('a summary has what is broken now, lost slots, outages, ended failures, bac
     'Frozen: Plan shop/cache',
     'Without a restore test: Plan shop/cache',
     'Incomplete history: CronJob shop/new (from 2026-06-11)',
-    'For each run and its cause, run minutehand status -A --history.',
+    "For a schedule's runs and causes, run minutehand explain KIND/NAME -n NAMESPACE --history.",
   ]);
 });
 

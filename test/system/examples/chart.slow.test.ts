@@ -151,7 +151,7 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     await expect(configOf(values('slack'))).rejects.toThrow('needs notifications.type: alertmanager');
   });
 
-  test('passes excludeNamespaces to all sinks, and rejects a regular expression', async () => {
+  test('passes excludeNamespaces to all sinks, and rejects a regular expression and a single name', async () => {
     const sinks = '[{name: team, type: slack, urlEnv: A, excludeNamespaces: [staging]}]';
     const values = (glob: string) =>
       `{notifications: {excludeNamespaces: ["${glob}"]}, config: {notifications: {sinks: ${sinks}}}}`;
@@ -159,7 +159,9 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
       excludeNamespaces: ['pr-*'],
       sinks: [{ excludeNamespaces: ['staging'] }],
     });
-    await expect(configOf(values('pr-.+'))).rejects.toThrow('excludeNamespaces');
+    expect((await configOf(values(''))).notifications).not.toHaveProperty('excludeNamespaces');
+    await expect(configOf(values('pr-.+'))).rejects.toThrow('has "pr-.+", which matches no namespace');
+    await expect(configOf('notifications: {excludeNamespaces: pr-*}')).rejects.toThrow('is not a list');
   });
 
   test('matches the kustomize overlay for notifications', async () => {

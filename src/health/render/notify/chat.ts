@@ -108,8 +108,8 @@ function gapLines(gaps: readonly Gap[], quote: Quote): readonly string[] {
   if (gaps.length === 0) return [];
   const periods = gaps.map(({ from, to }) => `from ${formatInstant(from)} to ${formatInstant(to)}`);
   return [
-    `No tick ran ${periods.join(', nor ')}, so no alert was sent, and jobs may have missed their slots.`,
-    `    Ticks have resumed. To see what was missed, run ${quote('minutehand status -A --history')}.`,
+    `No tick ran ${periods.join(', nor ')}, so Minutehand could neither send alerts nor start runs.`,
+    `    Ticks have resumed. To see whether jobs have missed slots, run ${quote('minutehand status -A')}.`,
   ];
 }
 

@@ -112,6 +112,12 @@ function headOf(events: Entry, named: Entry, quote: Quote): string {
 /** A larger group may have no room for each job's command, so it also gets one that works for all. */
 const MAX_LOG_COMMANDS = 3;
 
+/** The next failure usually deletes the pod that an alert names. */
+function latestLogCommand({ kind, name, namespace }: EventDocument): string | undefined {
+  const hasCommand = kind === 'CronJob' || kind === 'Plan';
+  return hasCommand ? shell`minutehand logs ${kind.toLowerCase()}/${name} -n ${namespace}` : undefined;
+}
+
 function anyLogCommand(events: Entry): string | undefined {
   const withLogs = events.filter(({ logs }) => logs !== null);
   if (withLogs.length <= MAX_LOG_COMMANDS) return undefined;
@@ -146,6 +152,7 @@ export function entryText(events: Entry, named: Entry, quote: Quote): EntryText 
     optional: [
       ...logLines.flatMap((text) => line('|', text)),
       ...line('Retry:', retryCommand(event)),
+      ...(isSingle && isUnexplained ? line('Latest log:', latestLogCommand(event)) : []),
       ...(isSingle ? line('Detail:', context) : []),
       ...(needsOwnLogs ? [] : ownLogs.slice(0, isUnexplained ? undefined : 1)),
       ...(isFlapping ? ['\n    It is flapping, and recovers once it has been healthy for an hour.'] : []),

@@ -141,13 +141,18 @@ function stopsText({ stops }: Week): string {
   return `Routine stops, whose slots count as skipped: ${firstFew(texts, MAX_STOPS)}.`;
 }
 
+function installationText(start: Instant, { to }: Week): string {
+  const part = start < to ? 'did not watch the whole week' : 'watched none of this week';
+  return `Minutehand was installed on ${minuteOf(start)} UTC, so it ${part}.`;
+}
+
 function openingLines(week: Week): readonly string[] {
   const start = lateStartOf(week);
   const incomplete = incompleteSchedules(week).length;
   const lines = [
     totalsText(week),
     tickText(week),
-    start && `Minutehand was installed on ${minuteOf(start)} UTC, so it did not watch the whole week.`,
+    start && installationText(start, week),
     week.stops.length > 0 && stopsText(week),
     !week.isReadInFull && 'Some schedules or their history could not be read, so the counts may be too low.',
     incomplete > 0 && `The history of ${plural(incomplete, 'schedule')} does not cover the whole week.`,
@@ -158,7 +163,7 @@ function openingLines(week: Week): readonly string[] {
 /** The footer is not within `bytes`. */
 function weekLines(week: Week, quote: Quote, bytes: number): readonly string[] {
   const opening = openingLines(week);
-  const advice = `For each run and its cause, run ${quote('minutehand status -A --history')}.`;
+  const advice = `For a schedule's runs and causes, run ${quote('minutehand explain KIND/NAME -n NAMESPACE --history')}.`;
   const closing = week.verdict === 'problems' ? [advice] : [];
   const left = bytes - FOOTER_BYTES - sizeOf([...opening, ...closing].join('\n'));
   return [...opening, ...fitSections(sectionsOf(week, quote), left), ...closing];

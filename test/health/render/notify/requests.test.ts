@@ -88,6 +88,10 @@ describe('jobs that fail together', () => {
     },
   );
 
+  test('one with only an exit code also gets a log command that outlasts its pod', () => {
+    expect(slackText(of(jobs(1)))).toContain('Latest log: `minutehand logs cronjob/job-0 -n shop`');
+  });
+
   test('three with one error are one entry, with the log command of each', () => {
     const text = slackText(of(jobs(3, 'container main exited with 1: no route to db')));
     expect(text).toMatch(/3 schedules are failing: .*\n +Cause: `no route to db`(\n +Log: .*){3}$/);
