@@ -102,7 +102,7 @@ function define(): void {
     const log = await tick();
     // The tick's own CronJob is overdue too. If both slots have the same age, they share a line.
     expect(received.map(({ body }) => JSON.parse(String(body)).text)).toEqual([
-      expect.stringContaining('nothing was watched for 7 d'),
+      expect.stringMatching(/nothing was watched for (7 d 23 h|8 d)/),
       expect.stringMatching(/`CronJob default\/odd` is overdue|are overdue: `CronJob default\/odd`/),
     ]);
     expect(log).toContain('"health":{"complete":true');
