@@ -85,6 +85,7 @@ describe.skipIf(!HELM)('the chart under each deployer (needs helm)', () => {
       expect(annotations).toEqual({
         'helm.sh/resource-policy': 'keep',
         'argocd.argoproj.io/sync-options': 'Delete=false,Prune=false',
+        'kustomize.toolkit.fluxcd.io/prune': 'disabled',
       });
   });
 

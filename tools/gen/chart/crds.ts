@@ -37,6 +37,7 @@ const OPERATOR_APIS: Readonly<Record<string, string>> = {
 const KEEP = {
   'helm.sh/resource-policy': 'keep',
   'argocd.argoproj.io/sync-options': 'Delete=false,Prune=false',
+  'kustomize.toolkit.fluxcd.io/prune': 'disabled',
 };
 
 function keptCrds(): readonly Crd[] {
