@@ -31,6 +31,7 @@
 {{- /* The loader and its checksum are in the pod's spec, so that the right to write ConfigMaps cannot change the code. */}}
 {{- /* It must contain no dollar sign, because the kubelet and Flux expand variables. */}}
 {{- $loader := .root.Files.Get "files/loader.cjs" | replace "PROGRAM_SHA256" $program.sha256 }}
+{{- if $program.exported }}{{ $loader = replace "run minutehand install" "apply the whole export again" $loader }}{{ end }}
 {{- /* The last word takes the place of the script's path. Commands check args only after this word. */}}
 {{- $_ = set $tick "command" (list "/nodejs/bin/node" "--eval" $loader "minutehand") }}
 {{- end }}

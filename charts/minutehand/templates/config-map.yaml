@@ -9,7 +9,7 @@ data:
   {{- end }}
   {{- if include "minutehand.usesInstall" . }}
   {{- /* With this, messages name the command that sets a value. */}}
-  installer: minutehand
+  installer: {{ if .Values.program.exported }}export{{ else }}minutehand{{ end }}
   {{- end }}
   {{- if .Values.rbac.create }}
   {{- /* With these, status knows which handed-over schedules the account may run. */}}

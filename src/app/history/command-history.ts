@@ -1,7 +1,7 @@
 /** How the commands that only read use the run history. */
 
 import { DEFAULT_LEASE } from '#app/config/parsers.ts';
-import { isChangedByInstall } from '#app/load/install-advice.ts';
+import { installerIn } from '#app/load/install-advice.ts';
 import { foundIn } from '#app/load/releases.ts';
 import { type Session, seemsUninstalled } from '#app/load/session.ts';
 import { keyId } from '#core/object/key.ts';
@@ -66,9 +66,7 @@ export function historyState(
   if (history === undefined || rows.length === 0) return undefined;
   const problem = history.problem ?? problemOf(history, rows);
   if (problem === undefined) return { state: 'current' };
-  return isChangedByInstall(installation)
-    ? { ...problem, message: withInstallCommand(problem.message) }
-    : problem;
+  return { ...problem, message: withInstallCommand(problem.message, installerIn(installation)) };
 }
 
 /** Whether a reader needs to know that the run history is missing or unreadable. */

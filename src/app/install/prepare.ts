@@ -44,7 +44,7 @@ export interface NextRevision {
 }
 
 /** These outrank the program in a file that `helm get values` has written. */
-function programArguments(program: ProgramArchive | undefined): readonly string[] {
+export function programArguments(program: ProgramArchive | undefined): readonly string[] {
   return [
     `--set-string=program.version=${VERSION}`,
     `--set-string=program.sha256=${program?.sha256 ?? ''}`,
@@ -53,7 +53,7 @@ function programArguments(program: ProgramArchive | undefined): readonly string[
 }
 
 /** Finds the mistakes that the chart's schema lets through, and that the API server or every tick would reject. */
-function checkedSummary(ports: Ports, manifest: Manifest): ReleaseSummary {
+export function checkedSummary(ports: Ports, manifest: Manifest): ReleaseSummary {
   const { cronJob, errors = [] } = manifest.ticks ?? {};
   const issues = checkJobTemplate(memberAt(cronJob?.spec, 'jobTemplate') ?? {}, ['spec', 'jobTemplate'], {});
   const ofCronJob = issues.map(issueFinding).filter(({ severity }) => severity === 'error');
@@ -68,7 +68,7 @@ function checkedSummary(ports: Ports, manifest: Manifest): ReleaseSummary {
   );
 }
 
-function assertSummaryScheduleIsValid({ weeklySummary: expression }: ReleaseSummary): void {
+export function assertSummaryScheduleIsValid({ weeklySummary: expression }: ReleaseSummary): void {
   if (expression === null) return;
   const compiled = compileTiming({ expression, dialect: DIALECTS.kubernetes, zone: 'UTC' });
   if (!compiled.ok)

@@ -1,6 +1,6 @@
 /** Reads the release that an installation replaces, and rejects those that it must not touch. */
 
-import { CONFIG_MAP } from '#app/load/installation.ts';
+import { CONFIG_MAP, installerOf } from '#app/load/installation.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import { rejected } from '#app/result.ts';
 import { VERSION } from '#app/version.ts';
@@ -68,7 +68,12 @@ export function workingRevision(revisions: readonly Revision[]): Revision | unde
   return deployed ?? revisions.findLast(hasWorked) ?? revisions[0];
 }
 
-function assertIsOurs({ metadata: { labels = {}, annotations = {} } }: KubeObject): void {
+function assertIsOurs(configMap: KubeObject): void {
+  const { labels = {}, annotations = {} } = configMap.metadata;
+  if (installerOf(configMap) === 'export')
+    throw rejected(
+      'this installation is an export; edit its values.yaml, run minutehand install --export DIR, and apply the result',
+    );
   if ('helm.toolkit.fluxcd.io/name' in labels)
     throw rejected('Flux manages this release; change its values in Git');
   const owner = annotations['meta.helm.sh/release-name'];

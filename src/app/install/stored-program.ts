@@ -45,23 +45,28 @@ async function storePart(store: OpenedStore, part: KubeObject): Promise<void> {
   assertWritten(await store.mergePatch?.(CONFIG_MAP, keyOf(live), live.metadata.uid ?? '', patch), part);
 }
 
+export function programParts(
+  { sha256, parts }: ProgramArchive,
+  metadata: Partial<KubeObject['metadata']>,
+): readonly KubeObject[] {
+  return parts.map((part, index) => ({
+    apiVersion: 'v1',
+    kind: CONFIG_MAP.kind,
+    metadata: { name: namePrefix(sha256) + index, namespace: RELEASE, labels: PART_LABELS, ...metadata },
+    immutable: true,
+    binaryData: { [index]: part },
+  }));
+}
+
 /**
  * Creates the missing parts, and replaces those that have changed. The release's ConfigMap owns them once it exists, so
  * that an uninstall removes them.
  */
-export async function storeProgram(store: OpenedStore, { sha256, parts }: ProgramArchive): Promise<void> {
+export async function storeProgram(store: OpenedStore, program: ProgramArchive): Promise<void> {
   const uid = (await readIfExists(store, CONFIG_MAP, RELEASE))?.metadata.uid;
-  const type = { apiVersion: 'v1', kind: CONFIG_MAP.kind };
-  const ownership = uid === undefined ? {} : { ownerReferences: [{ ...type, name: RELEASE, uid }] };
-  for (const [index, part] of parts.entries()) {
-    const metadata = {
-      name: namePrefix(sha256) + index,
-      namespace: RELEASE,
-      labels: PART_LABELS,
-      ...ownership,
-    };
-    await storePart(store, { ...type, metadata, immutable: true, binaryData: { [index]: part } });
-  }
+  const owner = { apiVersion: 'v1', kind: CONFIG_MAP.kind, name: RELEASE };
+  const ownership = uid === undefined ? {} : { ownerReferences: [{ ...owner, uid }] };
+  for (const part of programParts(program, ownership)) await storePart(store, part);
 }
 
 /** Keeps every program that `helm rollback` can return to. */

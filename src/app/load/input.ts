@@ -9,6 +9,7 @@ import type { ObjectKey, SourcedObject, UnusableObject } from '#core/object/obje
 import { groupOf, isOfType, type ResourceType } from '#core/object/resource.ts';
 import type { Manifests, ReadOptions, SourceText } from '#source/manifests.ts';
 import { rejectDuplicates } from '#source/objects/duplicates.ts';
+import { withProgramErrors } from './exported-program.ts';
 import { type Candidate, candidatesAmong } from './installation.ts';
 import { type ManifestSource, readSource } from './manifest-source.ts';
 import { loadOneTarget } from './repository.ts';
@@ -131,7 +132,8 @@ export async function readInput(
     enabled,
     options,
   );
-  const candidates = await candidatesAmong(ports, input.objects);
+  const declared = await candidatesAmong(ports, input.objects);
+  const candidates = declared.map((one) => withProgramErrors(one, input));
   return {
     ...input,
     paths,

@@ -1,6 +1,6 @@
 import { MinutehandError, type Notice } from '#app/result.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { withInstallCommand } from '#core/text/install-advice.ts';
+import { type Installer, withInstallCommand } from '#core/text/install-advice.ts';
 import type { Installation } from './installation.ts';
 
 interface Remarks {
@@ -8,26 +8,35 @@ interface Remarks {
   readonly notices: readonly Notice[];
 }
 
-export function isChangedByInstall(installation: Installation): boolean {
-  return installation.state === 'found' && installation.usesInstall === true;
+export function installerIn(installation: Installation): Installer | undefined {
+  return installation.state === 'found' ? installation.installer : undefined;
 }
 
 /** Adds the `install` command to the remarks that ask for a chart value, if that is how the release is changed. */
 export function withInstallAdvice(remarks: Remarks, installation: Installation): Remarks {
-  if (!isChangedByInstall(installation)) return remarks;
+  const installer = installerIn(installation);
+  if (installer === undefined) return remarks;
   return {
     diagnostics: remarks.diagnostics.map((one) =>
-      one.fix === undefined ? one : { ...one, fix: withInstallCommand(one.fix, one.object?.namespace) },
+      one.fix === undefined
+        ? one
+        : { ...one, fix: withInstallCommand(one.fix, installer, one.object?.namespace) },
     ),
-    notices: remarks.notices.map((one) => ({ ...one, message: withInstallCommand(one.message) })),
+    notices: remarks.notices.map((one) => ({ ...one, message: withInstallCommand(one.message, installer) })),
   };
 }
 
 export function errorWithInstallAdvice(error: MinutehandError, installation: Installation): MinutehandError {
-  if (!isChangedByInstall(installation)) return error;
+  const installer = installerIn(installation);
+  if (installer === undefined) return error;
   const { code, summary, details } = error;
   const { diagnostics, notices } = withInstallAdvice(error, installation);
-  const advised = new MinutehandError(code, summary && withInstallCommand(summary), diagnostics, details);
+  const advised = new MinutehandError(
+    code,
+    summary && withInstallCommand(summary, installer),
+    diagnostics,
+    details,
+  );
   advised.notices.push(...notices);
   return advised;
 }

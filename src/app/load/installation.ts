@@ -9,6 +9,7 @@ import { PLACEHOLDER_PREFIX, UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import type { Json, JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { asObject, itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
+import type { Installer } from '#core/text/install-advice.ts';
 import { isOwnCronJob, POD_SPEC, tickContainer } from '#kubernetes/api/tick-cron-job.ts';
 import { parseData } from '#source/parse-data.ts';
 import { readCommandLine, type TickParser } from './tick-arguments.ts';
@@ -38,8 +39,7 @@ export interface FoundInstallation extends Doubtful {
   readonly suspended: boolean;
   /** The chart was installed without an image, so its user runs the ticks. */
   readonly isTrial?: boolean;
-  /** `minutehand install` changes its values. */
-  readonly usesInstall?: boolean;
+  readonly installer?: Installer | undefined;
   readonly shards: number;
   /** The CronJob has flags of its own, and the host has no parser to check them. */
   readonly hasUncheckedFlags?: boolean;
@@ -117,12 +117,14 @@ export function permissionsOf(files: Json): FoundInstallation['permissions'] {
   return handover && { handover, workloadNamespaces };
 }
 
-/** Whether `minutehand install` has made the release, or would continue its trial. */
-export function usesInstall({ metadata, data }: KubeObject): boolean {
+/** A trial counts as made by `minutehand install`, which would continue it. */
+export function installerOf({ metadata, data }: KubeObject): Installer | undefined {
+  const named = textAt(data as Json, 'installer');
+  if (named === 'export') return 'export';
   const isUsual =
     metadata.namespace === 'minutehand' && metadata.labels?.['app.kubernetes.io/instance'] === 'minutehand';
   const isTrial = textAt(data as Json, 'trial') === 'true';
-  return isUsual && (isTrial || textAt(data as Json, 'installer') === 'minutehand');
+  return isUsual && (isTrial || named === 'minutehand') ? 'install' : undefined;
 }
 
 /** An invalid configuration affects only its own namespaces, if these can be read. */
@@ -204,7 +206,7 @@ export async function readCandidate(
     cronJob,
     suspended: isSuspended(cronJob),
     isTrial: isSuspended(cronJob) && textAt(files, 'trial') === 'true',
-    usesInstall: usesInstall(configMap.object),
+    installer: installerOf(configMap.object),
     shards: shardsOf(cronJob),
     hasUncheckedFlags: line.state === 'unchecked',
   };

@@ -12,6 +12,7 @@ import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
 import { isCertainProblem, type StartProblem } from '#core/run/start-problem.ts';
+import { withInstallCommand } from '#core/text/install-advice.ts';
 import type { NextRunInput, OpenSchedule, StartProblems } from '#health/next-run/next-run.ts';
 import { mayRun, nextRun, startFinding } from '#health/next-run/next-run.ts';
 import { schedulerFor } from '#health/next-run/scheduler.ts';
@@ -96,6 +97,12 @@ function withEvidence(problem: StartProblem, schedule: KubeObject, given: Manife
   return mistake ? suspected({ ...reported, fix: mistake.fix }) : [];
 }
 
+function withAdvice(problem: StartProblem, schedule: KubeObject, { scheduler }: ManifestInput): StartProblem {
+  if (problem.fix === undefined) return problem;
+  const { installer } = schedulerFor(scheduler, schedule);
+  return { ...problem, fix: withInstallCommand(problem.fix, installer, schedule.metadata.namespace) };
+}
+
 /** Checks the schedules that Minutehand runs, unless they are suspended. */
 export async function declaredNextRuns(
   schedules: readonly OpenSchedule[],
@@ -118,7 +125,8 @@ export async function declaredNextRuns(
     open.map((one) => {
       const { object } = one.schedule;
       const { problems } = nextRun(one, { ...input, findNeeded: references.lookUp(object) });
-      return [keyId(keyOf(object)), problems.flatMap((problem) => withEvidence(problem, object, given))];
+      const evident = problems.flatMap((problem) => withEvidence(problem, object, given));
+      return [keyId(keyOf(object)), evident.map((problem) => withAdvice(problem, object, given))];
     }),
   );
 }

@@ -6,11 +6,11 @@ import {
   CONFIG_MAP,
   type FoundInstallation,
   type Installation,
+  installerOf,
   isSuspended,
   mountedConfigMaps,
   permissionsOf,
   type SeveralInstallations,
-  usesInstall,
 } from '#app/load/installation.ts';
 import { objectsIn } from '#app/load/list.ts';
 import { releasesFor } from '#app/load/releases.ts';
@@ -64,7 +64,7 @@ export function schedulerOf(installation: Installation): Scheduler {
     namespace: name.split('/')[0],
     modes: config.modes,
     permissions,
-    usesInstall: installation.usesInstall,
+    installer: installation.installer,
     isSelected: (schedule) => isSelected(schedule, config),
     outage: pauseOf(cronJob),
   };
@@ -152,5 +152,5 @@ export async function readOwnScheduler({ store, config, origin }: Session): Prom
   const read = await store.get(CONFIG_MAP, keyIn(CONFIG_MAP, lease.namespace, lease.name));
   if (read.state !== 'found') return {};
   const permissions = permissionsOf(read.object['data'] as Json);
-  return { namespace: lease.namespace, modes, permissions, usesInstall: usesInstall(read.object) };
+  return { namespace: lease.namespace, modes, permissions, installer: installerOf(read.object) };
 }

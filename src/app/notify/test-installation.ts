@@ -34,9 +34,9 @@ export function testCommand({ cluster, namespace, names }: TestTarget): string {
 }
 
 /** Argo CD renders the same labels without a release, so the advice has a condition. */
-function helmAdvice({ configMap }: FoundInstallation): readonly string[] {
+function helmAdvice({ configMap, installer }: FoundInstallation): readonly string[] {
   const { namespace, labels = {} } = configMap.object.metadata;
-  if (labels['app.kubernetes.io/managed-by'] !== 'Helm') return [];
+  if (installer === 'export' || labels['app.kubernetes.io/managed-by'] !== 'Helm') return [];
   const command = shell`helm test ${labels['app.kubernetes.io/instance']} -n ${namespace} --logs`;
   return [`for a Helm release, this also tests all sinks: ${command}`];
 }

@@ -1,4 +1,4 @@
-import { isChangedByInstall } from '#app/load/install-advice.ts';
+import { installerIn } from '#app/load/install-advice.ts';
 import {
   inNamespacesOf,
   listType,
@@ -25,7 +25,7 @@ import { controllerOf } from '#core/object/owner.ts';
 import { COMPLETED_EVENT, CORE_WARNING_EVENT, EVENT, WARNING_EVENT } from '#core/object/resource.ts';
 import { itemsAt, storedFields } from '#core/object/value-at.ts';
 import type { PodSelector } from '#core/run/phase.ts';
-import { withInstallCommand } from '#core/text/install-advice.ts';
+import { type Installer, withInstallCommand } from '#core/text/install-advice.ts';
 import type { StartProblems } from '#health/next-run/next-run.ts';
 import { type EventIndex, indexEvents } from '#health/past/events.ts';
 import { isCompletion } from '#health/past/failed-jobs.ts';
@@ -219,12 +219,12 @@ function evidenceReader(
   return { asking, requests: () => requests, read };
 }
 
-function withInstallCommands(row: ScheduleHealth): ScheduleHealth {
+function withInstallCommands(row: ScheduleHealth, installer: Installer): ScheduleHealth {
   const { message, cause, key } = row;
   return {
     ...row,
-    message: withInstallCommand(message, key.namespace),
-    cause: cause && withInstallCommand(cause, key.namespace),
+    message: withInstallCommand(message, installer, key.namespace),
+    cause: cause && withInstallCommand(cause, installer, key.namespace),
   };
 }
 
@@ -294,8 +294,8 @@ export async function readHealth(
     }),
   );
   diagnostics.push(...next.diagnostics, ...informed.diagnostics);
-  const usesInstall = options.ownScheduler?.usesInstall || isChangedByInstall(session.installation);
-  const advised = usesInstall ? rows.map(withInstallCommands) : rows;
+  const installer = options.ownScheduler?.installer ?? installerIn(session.installation);
+  const advised = installer ? rows.map((row) => withInstallCommands(row, installer)) : rows;
   return { rows: worstFirst(advised), hasAllRuns, startProblems, diagnostics };
 }
 

@@ -1,5 +1,5 @@
 import { expectsHistory, historyState } from '#app/history/command-history.ts';
-import { isChangedByInstall } from '#app/load/install-advice.ts';
+import { installerIn } from '#app/load/install-advice.ts';
 import type { Call, Loaded } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { UseCaseResult } from '#app/result.ts';
@@ -57,7 +57,7 @@ export function status(call: Call<StatusOptions>): Promise<StatusResult> {
         ),
         history: historyState(evaluation, rows),
         isWhole: options.history,
-        usesInstall: isChangedByInstall(evaluation.installation),
+        installer: installerIn(evaluation.installation),
       };
       return {
         ...health,

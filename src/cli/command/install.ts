@@ -15,6 +15,7 @@ import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import { installPreviewText } from '#cli/output/install-text.ts';
 import { presentResult, printPreview } from '#cli/output/present.ts';
+import { runExport } from './install-export.ts';
 import { type Interrupts, watchInterrupts } from './install-interrupts.ts';
 
 const FLAGS = {
@@ -34,6 +35,7 @@ const FLAGS = {
   bucket: optionalFlag(readBucket, 'BUCKET', 'Store backups in this bucket, such as s3://backups/production'),
   set: repeatedFlag('KEY=VALUE', "Set a chart value with Helm's syntax; KEY=null removes one"),
   values: repeatedFlag('FILE', 'Read chart values from this file'),
+  export: optionalFlag(readText, 'DIR', 'Write manifests for Flux, Argo CD or a review; needs no cluster'),
   'force-conflicts': switchFlag('Let Helm 4 overwrite fields that kubectl has changed'),
   yes: switchFlag('Do not ask; required without a terminal'),
   'dry-run': switchFlag('Only check the values and show the summary'),
@@ -55,10 +57,14 @@ export const command = defineCommand({
 your own. The command shows what the release may do, asks, and waits for a successful tick.
 Each added or changed chat gets a test message from the cluster.
 
-A first installation takes over no CronJob. A later call keeps all earlier values.`,
+A first installation takes over no CronJob. A later call keeps all earlier values.
+
+With --export, the command only writes manifests, from the values in DIR/values.yaml. The first
+export creates that file from --jobs-in and --bucket.`,
   examples: {
     'Send alerts to Slack': 'install --slack -',
     'Allow handovers and backups in one namespace': 'install --jobs-in shop --bucket backups/production',
+    'Write manifests to commit or review': 'install --export minutehand',
   },
   exitCodes: {
     1: 'the change was rejected or not confirmed, or Helm failed or was interrupted',
@@ -66,6 +72,7 @@ A first installation takes over no CronJob. A later call keeps all earlier value
   },
   flags: FLAGS,
   run(flags, io) {
+    if (flags.export !== undefined) return runExport(io, flags, flags.export);
     const options = {
       kubeconfig: flags.kubeconfig,
       context: flags.context,

@@ -64,13 +64,15 @@ const LINES: Readonly<Record<string, (summary: ReleaseSummary) => string>> = {
 };
 const LABEL_WIDTH = 23;
 
-function actionText({ version, earlierVersion }: InstallPreview): string {
+type Change = Pick<InstallPreview, 'version' | 'earlierVersion' | 'endsTrial' | 'summary' | 'earlierSummary'>;
+
+function actionText({ version, earlierVersion }: Change): string {
   if (earlierVersion === null) return `Install Minutehand ${version}`;
   if (earlierVersion === version) return `Update Minutehand ${version}`;
   return `Upgrade Minutehand ${earlierVersion} to ${version}`;
 }
 
-export function installPreviewText(preview: InstallPreview): string {
+export function installPreviewText(preview: Change): string {
   const { summary, earlierSummary, earlierVersion, endsTrial } = preview;
   const lines = [`${actionText(preview)}, in the namespace minutehand.`];
   for (const [label, describe] of Object.entries(LINES)) {

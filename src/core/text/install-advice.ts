@@ -5,6 +5,13 @@
 
 import { shell } from './shell-quote.ts';
 
+/** What has made an installation, if a command of Minutehand changes it: `install`, or `install --export`. */
+export type Installer = 'install' | 'export';
+
+/** A value alone changes nothing, because the cluster gets the generated files. */
+const EXPORT_STEPS = 'edit values.yaml, run minutehand install --export DIR, and apply the result';
+const ADVICE = /^ \((?:minutehand install |edit values\.yaml, )/;
+
 const NAMED_VALUE = /the chart's (?:value `?([\w.-]*\w)`?(?: or backups\.claim|=true)?|values\b)/g;
 
 /** These values are maps, which are easier to write in a file. */
@@ -19,10 +26,15 @@ function commandFor(key: string | undefined, namespace: string): string {
 }
 
 /** @param namespace that of the schedule, if the message is about one */
-export function withInstallCommand(message: string, namespace?: string): string {
+export function withInstallCommand(
+  message: string,
+  installer: Installer | undefined,
+  namespace?: string,
+): string {
+  if (installer === undefined) return message;
   return message.replace(NAMED_VALUE, (words, key: string | undefined, at: number) => {
-    const advice = ` (${commandFor(key, namespace || 'NAMESPACE')})`;
-    const hasAdvice = message.startsWith(' (minutehand install ', at + words.length);
-    return hasAdvice ? words : words + advice;
+    const advice = installer === 'export' ? EXPORT_STEPS : commandFor(key, namespace || 'NAMESPACE');
+    const hasAdvice = ADVICE.test(message.slice(at + words.length));
+    return hasAdvice ? words : `${words} (${advice})`;
   });
 }

@@ -6,6 +6,7 @@ import type { ScheduleKind } from '#core/kind/kind.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isCertainProblem, type Need, type StartProblem } from '#core/run/start-problem.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
+import type { Installer } from '#core/text/install-advice.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 
@@ -32,8 +33,7 @@ export interface Scheduler {
   readonly bySchedule?: (schedule: KubeObject) => Scheduler;
   /** The chart's values. Empty `workloadNamespaces` permit Jobs in every namespace. */
   readonly permissions?: Readonly<Record<'handover' | 'workloadNamespaces', readonly string[]>> | undefined;
-  /** `minutehand install` changes those values. */
-  readonly usesInstall?: boolean | undefined;
+  readonly installer?: Installer | undefined;
 }
 
 export function schedulerFor(scheduler: Scheduler, schedule: KubeObject): Scheduler {
@@ -100,19 +100,19 @@ function jobsInFix(namespace: string | undefined): string {
   return `run ${shell`minutehand install --jobs-in ${namespace ?? 'NAMESPACE'}`}`;
 }
 
-function handoverFix(scheduled: Scheduled, { usesInstall, permissions }: Scheduler): string {
+function handoverFix(scheduled: Scheduled, { installer, permissions }: Scheduler): string {
   const field = configKeyOf(scheduled.kind.id);
-  if (!usesInstall) return `add ${field} to the chart's value handover`;
+  if (installer !== 'install') return `add ${field} to the chart's value handover`;
   if (createsJobs(scheduled)) return jobsInFix(scheduled.object.metadata.namespace);
   const setting = `handover={${[...(permissions?.handover ?? []), field].join(',')}}`;
   return `run ${shell`minutehand install --set ${setting}`}`;
 }
 
-export function forbiddenJobsProblem(
-  namespace: string | undefined,
-  { usesInstall }: Scheduler,
-): StartProblem {
-  const fix = usesInstall ? jobsInFix(namespace) : `add ${namespace} to the chart's value workloadNamespaces`;
+export function forbiddenJobsProblem(namespace: string | undefined, { installer }: Scheduler): StartProblem {
+  const fix =
+    installer === 'install'
+      ? jobsInFix(namespace)
+      : `add ${namespace} to the chart's value workloadNamespaces`;
   return { effect: 'fails', what: 'ticks may not create its Jobs', fix };
 }
 
@@ -124,13 +124,19 @@ export function bindingNeeds(scheduled: Scheduled, scheduler: Scheduler): readon
   return createsJobs(scheduled) ? bindingNeedsIn(scheduled.object.metadata.namespace ?? '', scheduler) : [];
 }
 
+const REAPPLY: Readonly<Record<Installer | 'helm', string>> = {
+  install: 'run minutehand install',
+  export: 'apply the export again',
+  helm: 'upgrade the Helm release',
+};
+
 /** The chart's binding is lost if its namespace is deleted and created again. */
 export function bindingNeedsIn(
   workloadNamespace: string,
-  { permissions, namespace, usesInstall }: Scheduler,
+  { permissions, namespace, installer }: Scheduler,
 ): readonly Need[] {
   if (!permissions?.workloadNamespaces.includes(workloadNamespace)) return [];
-  const upgrade = usesInstall ? 'run minutehand install' : 'upgrade the Helm release';
+  const upgrade = REAPPLY[installer ?? 'helm'];
   const fix = `${upgrade}, so that ticks may create Jobs there again`;
   const names = [`minutehand.${namespace}.workloads`];
   return [{ group: 'rbac.authorization.k8s.io', kind: 'RoleBinding', names, fix }];
@@ -155,11 +161,12 @@ function lateTicksProblem(lastSuccess: Instant | undefined): StartProblem {
 
 function stoppedTrialProblem(
   { metadata: { namespace = '' } }: KubeObject,
-  { usesInstall }: Scheduler,
+  { installer }: Scheduler,
 ): StartProblem {
-  const upgrade = usesInstall
-    ? 'let the cluster run the ticks with minutehand install'
-    : 'upgrade to the full installation';
+  const upgrade =
+    installer === 'install'
+      ? 'let the cluster run the ticks with minutehand install'
+      : 'upgrade to the full installation';
   const tick = shell`minutehand reconcile -n ${namespace}`;
   return {
     effect: 'stopped',

@@ -3,6 +3,7 @@ import { toVerificationDocument } from '#core/kind/restore-evidence.ts';
 import { maskText, newMask } from '#core/mask/mask.ts';
 import { toLogTailDocument } from '#core/model/container-log.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
+import type { Installer } from '#core/text/install-advice.ts';
 import { formatInstant, formatOrNull, type Instant } from '#core/time/instant.ts';
 import { toHistoryDocument } from '#health/history/history-document.ts';
 import type { HistoryState } from '#health/history/records.ts';
@@ -21,8 +22,7 @@ export interface HealthReport {
   readonly history?: HistoryState | undefined;
   /** The document lists every record, and not only the recent ones. */
   readonly isWhole?: boolean | undefined;
-  /** `minutehand install` sets the chart's values. */
-  readonly usesInstall?: boolean | undefined;
+  readonly installer?: Installer | undefined;
 }
 
 export function toHealthDocument(

@@ -13,12 +13,12 @@ test.each([
   ["in the chart's value backups.classes.sqlite.pods", '--values FILE'],
   ["add that to the chart's values", '--values FILE'],
 ])('"%s" gets the flags %s, once', (message, flags) => {
-  const advised = withInstallCommand(`${message}.`, 'shop');
+  const advised = withInstallCommand(`${message}.`, 'install', 'shop');
   expect(advised).toBe(`${message} (minutehand install ${flags}).`);
-  expect(withInstallCommand(advised, 'shop')).toBe(advised);
+  expect(withInstallCommand(advised, 'install', 'shop')).toBe(advised);
 });
 
 test('a message that names no value stays as it is', () => {
   const message = "use the chart's class postgres-17";
-  expect(withInstallCommand(message)).toBe(message);
+  expect(withInstallCommand(message, 'install')).toBe(message);
 });

@@ -108,7 +108,7 @@ const UNRECORDED =
 
 /** Explains the symbols that the table shows, and the state of the history. */
 function historyNotes(
-  { rows, history, isWhole, usesInstall }: HealthReport,
+  { rows, history, isWhole, installer }: HealthReport,
   hasSymbols = true,
 ): readonly string[] {
   const shown = new Set(
@@ -119,7 +119,7 @@ function historyNotes(
   );
   const lacksRuns = rows.some(({ isFailureCountLowerBound }) => isFailureCountLowerBound);
   const isUnrecorded = isWhole && rows.length > 0 && (history?.state ?? 'missing') === 'missing';
-  const unrecorded = usesInstall ? withInstallCommand(UNRECORDED) : UNRECORDED;
+  const unrecorded = withInstallCommand(UNRECORDED, installer);
   const state = isUnrecorded ? unrecorded : historyStateText(history, lacksRuns);
   return [
     ...(legend.length === 0 || !hasSymbols ? [] : [`Recent slots, oldest first: ${legend.join(', ')}.`]),

@@ -1,0 +1,91 @@
+/** Reads the directory of an export, and rejects one whose files an export would replace or hide. */
+
+import { type Dirent, readdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { invalidOptions, type MinutehandError } from '#app/result.ts';
+import { GENERATED_FILES, isGenerated } from './files.ts';
+
+export const VALUES_FILE = 'values.yaml';
+export const KUSTOMIZATION_FILE = 'kustomization.yaml';
+const KUSTOMIZATION_NAMES: readonly string[] = [KUSTOMIZATION_FILE, 'kustomization.yml', 'Kustomization'];
+
+export interface ExportDirectory {
+  /** As the user has written it. */
+  readonly name: string;
+  readonly path: string;
+  /** The texts of the generated files, the values and the kustomization, as far as they exist. */
+  readonly texts: ReadonlyMap<string, string>;
+}
+
+export function unchanged(problem: string, details?: readonly string[]): MinutehandError {
+  return invalidOptions(`nothing was changed: ${problem}`, details);
+}
+
+export function kustomizationIn({ texts }: ExportDirectory): string | undefined {
+  return KUSTOMIZATION_NAMES.map((file) => texts.get(file)).find((text) => text !== undefined);
+}
+
+function listEntries(path: string, name: string): readonly Dirent[] {
+  try {
+    return readdirSync(path, { withFileTypes: true });
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT') return [];
+    throw unchanged(`${name} is not a readable directory (${code}); name another one`);
+  }
+}
+
+function readEntry({ parentPath, name }: Dirent, directory: string): string {
+  try {
+    return readFileSync(join(parentPath, name), 'utf8');
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    throw unchanged(`${join(directory, name)} is not a readable file (${code}); repair or move it`);
+  }
+}
+
+function hasGeneratedFile({ texts }: ExportDirectory): boolean {
+  return GENERATED_FILES.some((file) => isGenerated(texts.get(file) ?? ''));
+}
+
+/** An export can repair its own file that was emptied, because nothing is lost then. */
+function assertOwnsGeneratedFiles(directory: ExportDirectory, entries: readonly Dirent[]): void {
+  for (const entry of entries.filter(({ name }) => GENERATED_FILES.includes(name))) {
+    const text = directory.texts.get(entry.name) ?? '';
+    const isEmptied = text.trim() === '' && hasGeneratedFile(directory);
+    if (entry.isFile() && (isGenerated(text) || isEmptied)) continue;
+    const file = join(directory.name, entry.name);
+    throw unchanged(`${file} was not written by an export; move it, or name another directory`);
+  }
+}
+
+/** Without a kustomization, Flux and Argo CD apply all manifests of a directory. With ours, they would prune the others. */
+function assertHasNoOtherManifests(directory: ExportDirectory, entries: readonly Dirent[]): void {
+  const other = entries.find((entry) => {
+    const { name } = entry;
+    if (name.startsWith('.') || name === VALUES_FILE) return false;
+    return entry.isDirectory() || /\.(ya?ml|json)$/.test(name) || KUSTOMIZATION_NAMES.includes(name);
+  });
+  if (other === undefined) return;
+  throw unchanged(
+    `${directory.name} has ${other.name}, and an export needs a directory without other manifests; name a new directory`,
+  );
+}
+
+export function readExportDirectory(cwd: string, name: string): ExportDirectory {
+  const path = resolve(cwd, name);
+  const entries = listEntries(path, name);
+  const known = [...GENERATED_FILES, VALUES_FILE, ...KUSTOMIZATION_NAMES];
+  const present = entries.filter((entry) => known.includes(entry.name));
+  const texts = new Map(present.map((entry) => [entry.name, readEntry(entry, name)]));
+  const directory = { name, path, texts };
+  assertOwnsGeneratedFiles(directory, entries);
+
+  const kustomization = kustomizationIn(directory) ?? '';
+  const isExport =
+    hasGeneratedFile(directory) || GENERATED_FILES.every((file) => kustomization.includes(file));
+  if (!isExport) assertHasNoOtherManifests(directory, entries);
+  if (isExport && !texts.has(VALUES_FILE))
+    throw unchanged(`${name} has an export, but no ${VALUES_FILE}; restore that file, such as from Git`);
+  return directory;
+}

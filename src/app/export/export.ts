@@ -1,0 +1,154 @@
+/** Renders the chart and the program into a directory that Flux, Argo CD or kubectl applies. It reads no cluster. */
+
+import { join } from 'node:path';
+import { helmError, openHelm, RELEASE } from '#app/install/helm.ts';
+import { readManifest } from '#app/install/manifest.ts';
+import { assertSummaryScheduleIsValid, checkedSummary, programArguments } from '#app/install/prepare.ts';
+import { type ReleaseSummary, summarize } from '#app/install/summary.ts';
+import type { Ports } from '#app/ports.ts';
+import { MinutehandError, rejected, type UseCaseResult } from '#app/result.ts';
+import type { SinkPorts } from '#app/sinks/sink.ts';
+import { VERSION } from '#app/version.ts';
+import type { JsonObject } from '#core/object/object.ts';
+import { BUILT_CHART, type ProgramArchive, packProgram } from '#source/program-archive.ts';
+import {
+  type ExportDirectory,
+  KUSTOMIZATION_FILE,
+  kustomizationIn,
+  readExportDirectory,
+  VALUES_FILE,
+} from './directory.ts';
+import { generatedFiles, kustomizationText, MAIN_FILE } from './files.ts';
+import { exportNotices } from './notices.ts';
+import { replaceFiles } from './replace-files.ts';
+import {
+  assertHasNoSecret,
+  assertHasNoVariable,
+  assumedApis,
+  type FirstFlags,
+  readValues,
+  valuesText,
+} from './values.ts';
+
+type ExportPorts = Ports & Pick<SinkPorts, 'env'>;
+
+export interface ExportOptions extends FirstFlags {
+  readonly directory: string;
+  readonly isDryRun: boolean;
+}
+
+interface EarlierExport {
+  /** Null for a first export. */
+  readonly earlierVersion: string | null;
+  readonly earlierSummary: ReleaseSummary | null;
+}
+
+export interface ExportDocument extends EarlierExport {
+  readonly formatVersion: 1;
+  readonly dryRun: boolean;
+  readonly directory: string;
+  readonly version: string;
+  readonly summary: ReleaseSummary;
+  /** The names of the files that are new or have another content. */
+  readonly changedFiles: readonly string[];
+}
+
+async function readEarlierExport(ports: Ports, { name, texts }: ExportDirectory): Promise<EarlierExport> {
+  const manifest = await readManifest(ports, texts.get(MAIN_FILE) ?? '');
+  const labels = manifest.ticks?.configMap.object.metadata.labels;
+  const earlierVersion = labels?.['app.kubernetes.io/version'] ?? null;
+  if (earlierVersion !== null && earlierVersion.localeCompare(VERSION, 'en', { numeric: true }) > 0)
+    throw rejected(
+      `nothing was changed: ${name} has Minutehand ${earlierVersion}, but this command is ${VERSION}; update the command, or go back with git revert`,
+    );
+  return { earlierVersion, earlierSummary: summarize(ports, manifest) ?? null };
+}
+
+async function renderChart(
+  ports: ExportPorts,
+  directory: ExportDirectory,
+  values: JsonObject,
+  program: ProgramArchive,
+): Promise<string> {
+  // Helm reads an existing file itself, and runs in its directory, because it would split a path at each comma.
+  const hasFile = directory.texts.has(VALUES_FILE);
+  const cwd = hasFile ? directory.path : ports.cwd;
+  const helm = openHelm({
+    cwd,
+    env: ports.env,
+    kubeconfig: undefined,
+    context: undefined,
+    resolvedContext: undefined,
+  });
+  const args = [
+    ...['template', RELEASE, BUILT_CHART, '--include-crds'],
+    // Flux and kubectl would start the pods of the hooks at once.
+    '--no-hooks',
+    `--values=${hasFile ? VALUES_FILE : '-'}`,
+    '--set=program.exported=true',
+    ...programArguments(program),
+    ...assumedApis(values).map((api) => `--api-versions=${api}`),
+  ];
+  const rendering = await helm.attempt(args, hasFile ? undefined : values);
+  if (ports.isStopped()) throw new MinutehandError('Stopped');
+  if (rendering.ok) return rendering.output;
+  const place = hasFile ? `: ${join(directory.name, VALUES_FILE)}` : '';
+  throw helmError('InvalidOptions', `nothing was changed${place}`, rendering.problem);
+}
+
+/** The values and the kustomization are written once, and then belong to the user. */
+function filesToWrite(
+  directory: ExportDirectory,
+  generated: ReadonlyMap<string, string>,
+  values: JsonObject,
+): ReadonlyMap<string, string> {
+  const files = new Map([...generated].filter(([file, text]) => directory.texts.get(file) !== text));
+  if (!directory.texts.has(VALUES_FILE)) files.set(VALUES_FILE, valuesText(values));
+  if (kustomizationIn(directory) === undefined) files.set(KUSTOMIZATION_FILE, kustomizationText());
+  return files;
+}
+
+function writeFiles({ name, path }: ExportDirectory, files: ReadonlyMap<string, string>): void {
+  try {
+    replaceFiles(path, files);
+  } catch (error) {
+    const problem = `${name} cannot be written (${(error as NodeJS.ErrnoException).code})`;
+    throw new MinutehandError(
+      'Unavailable',
+      `nothing was changed: ${problem}; check its permissions and free space`,
+    );
+  }
+}
+
+export async function exportManifests(
+  ports: ExportPorts,
+  options: ExportOptions,
+): Promise<UseCaseResult<ExportDocument>> {
+  const directory = readExportDirectory(ports.cwd, options.directory);
+  const earlier = await readEarlierExport(ports, directory);
+  const values = readValues(directory, options);
+  const program = packProgram();
+  const rendered = await renderChart(ports, directory, values, program);
+
+  const manifest = await readManifest(ports, rendered);
+  const valuesFile = join(directory.name, VALUES_FILE);
+  assertHasNoSecret(manifest, valuesFile);
+  const summary = checkedSummary(ports, manifest);
+  assertSummaryScheduleIsValid(summary);
+  assertHasNoVariable(summary, valuesFile);
+
+  const generated = generatedFiles(rendered, summary.storedProgram ? program : undefined);
+  const files = filesToWrite(directory, generated, values);
+  if (!options.isDryRun && files.size > 0) writeFiles(directory, files);
+  const document: ExportDocument = {
+    formatVersion: 1,
+    dryRun: options.isDryRun,
+    directory: directory.name,
+    version: VERSION,
+    ...earlier,
+    summary,
+    changedFiles: [...files.keys()],
+  };
+  const notices = exportNotices(summary, earlier.earlierSummary);
+  return { status: 'complete', diagnostics: [], notices, document: () => document };
+}

@@ -1,0 +1,36 @@
+/** What the user must know before applying an export. The chart's notes are not part of a rendering. */
+
+import type { ReleaseSummary } from '#app/install/summary.ts';
+import { type Notice, notice } from '#app/result.ts';
+
+const FIRST_NOTES: readonly Notice[] = [
+  notice(
+    'an export cannot see your cluster; on Cozystack or OpenShift, first set the values in docs/guides/export.md#platforms',
+  ),
+  notice('never run kubectl delete on kept.yaml or with -k: deleting its CRDs deletes all Plans and Backups'),
+];
+
+function warningsOf(after: ReleaseSummary, before: ReleaseSummary | null): readonly string[] {
+  const warnings: string[] = [];
+  if (after.runsPodsIn === 'all')
+    warnings.push('its account can run any pod in every namespace; to limit that, set workloadNamespaces');
+  if (!after.storedProgram && after.image !== before?.image)
+    warnings.push(`the ticks need the image ${after.image}; push it before you apply the export`);
+  if (before === null) return warnings;
+  if (before.backups.length > 0 && after.backups.length === 0)
+    warnings.push(
+      'backups are now off, which removes the strategies that restore and delete existing Backups; to keep them, set backups.bucket or backups.claim again',
+    );
+  const accepted = [...after.handovers, ...after.schedules];
+  for (const kind of before.handovers.filter((one) => !accepted.includes(one)))
+    warnings.push(
+      `each handed-over ${kind} stops running; first hand back those that minutehand get handovers lists`,
+    );
+  return warnings;
+}
+
+/** @param before null for a first export */
+export function exportNotices(after: ReleaseSummary, before: ReleaseSummary | null): readonly Notice[] {
+  const warnings = warningsOf(after, before).map((one) => notice(one, 'warning'));
+  return before === null ? [...warnings, ...FIRST_NOTES] : warnings;
+}

@@ -1,0 +1,82 @@
+/** Reads or creates the values of an export, and rejects those that an export cannot serve. */
+
+import { join } from 'node:path';
+import type { GivenValues } from '#app/install/given-values.ts';
+import type { Manifest } from '#app/install/manifest.ts';
+import type { ReleaseSummary } from '#app/install/summary.ts';
+import { firstValues, nextValues, type ValueFlags } from '#app/install/values.ts';
+import { invalidOptions } from '#app/result.ts';
+import { withoutUrlPaths } from '#core/mask/known-secrets.ts';
+import { isError } from '#core/model/diagnostic.ts';
+import type { JsonObject } from '#core/object/object.ts';
+import { asObject, fieldAt, scalarTextsAt } from '#core/object/value-at.ts';
+import { toYaml } from '#render/text/yaml.ts';
+import { parseData, parseDocuments } from '#source/parse-data.ts';
+import { type ExportDirectory, unchanged, VALUES_FILE } from './directory.ts';
+
+export type FirstFlags = Pick<ValueFlags, 'bucket' | 'jobsIn'>;
+
+const NOTHING_GIVEN: GivenValues = { args: [], removals: [], names: () => false };
+const COZYSTACK_API = 'strategy.backups.cozystack.io/v1alpha1';
+
+export function valuesText(values: JsonObject): string {
+  const header =
+    "# The chart's values. After a change, repeat minutehand install --export on this directory.";
+  return `${header}\n${toYaml(values)}`;
+}
+
+function createValues({ bucket, jobsIn }: FirstFlags): JsonObject {
+  if (bucket !== undefined && jobsIn.length === 0)
+    throw invalidOptions('--bucket needs the namespace of your databases; add --jobs-in NAMESPACE');
+  return nextValues(firstValues(false), { bucket, jobsIn, slackUrl: undefined, given: NOTHING_GIVEN });
+}
+
+/** Helm 3 and 4 differ in what they make of a repeated key or a second document. */
+function parseValues(file: string, text: string): JsonObject {
+  const error = parseData(file, text).diagnostics.find(isError);
+  if (error)
+    throw unchanged(`${file}:${error.place?.line ?? 1}: ${withoutUrlPaths(error.what)}; correct the file`);
+  // Like Helm, this reads "no" and "off" as false.
+  const [document] = parseDocuments(file, text, 'kubectl');
+  return asObject(document?.value);
+}
+
+export function readValues({ name, texts }: ExportDirectory, flags: FirstFlags): JsonObject {
+  const file = join(name, VALUES_FILE);
+  const text = texts.get(VALUES_FILE);
+  if (text === undefined) return createValues(flags);
+  if (flags.bucket !== undefined)
+    throw unchanged(
+      `--bucket only creates ${file}; set backups.bucket there, and repeat the command without flags`,
+    );
+  if (flags.jobsIn.length > 0)
+    throw unchanged(
+      `--jobs-in only creates ${file}; there, add the namespace to workloadNamespaces and cronJob to handover, and repeat the command without flags`,
+    );
+  return parseValues(file, text);
+}
+
+/** The APIs that the chart would see in the cluster. Without Cozystack's, it would render four more of that platform's CRDs. */
+export function assumedApis(values: JsonObject): readonly string[] {
+  const listed = scalarTextsAt(values, 'export', 'apiVersions');
+  return fieldAt(values, 'crds', 'backupClass') === false ? [...listed, COZYSTACK_API] : listed;
+}
+
+/** The chart names each Secret after the group of its value, as in minutehand-heartbeat. */
+export function assertHasNoSecret({ objects }: Manifest, file: string): void {
+  const secret = objects.find(({ kind }) => kind === 'Secret');
+  if (secret === undefined) return;
+  const group = secret.metadata.name.replace('minutehand-', '');
+  throw unchanged(
+    `${group}.url in ${file} would put a secret into Git; move the URL to the key url of a Secret, and name that in ${group}.existingSecret`,
+  );
+}
+
+/** The classes turn substitution off, because their commands can have variables of the shell. */
+export function assertHasNoVariable({ backups }: ReleaseSummary, file: string): void {
+  const destination = backups.find((one) => one.includes('${'));
+  if (destination === undefined) return;
+  throw unchanged(
+    `the destination ${destination} in ${file} has a variable, which Flux does not substitute in classes; write its value, and give each cluster its own export`,
+  );
+}

@@ -1,0 +1,72 @@
+/** An export must declare the ConfigMaps with the program that its CronJob names. */
+
+import { hash } from 'node:crypto';
+import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { keyOf } from '#core/object/key.ts';
+import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { itemsAt, objectAt, textAt } from '#core/object/value-at.ts';
+import { POD_SPEC } from '#kubernetes/api/tick-cron-job.ts';
+import type { Manifests } from '#source/manifests.ts';
+import { type Candidate, CONFIG_MAP, installerOf } from './installation.ts';
+
+interface Declared {
+  readonly objects: Manifests['objects'];
+  readonly target?: Manifests['target'];
+}
+
+/** The name has the start of the program's checksum. */
+const PART_NAME = /^minutehand-program-([0-9a-f]+)-\d+$/;
+
+function partNames(cronJob: KubeObject): readonly string[] {
+  const volumes = itemsAt(cronJob.spec, ...POD_SPEC, 'volumes');
+  const sources = volumes.flatMap((one) => itemsAt(one, 'projected', 'sources'));
+  const names = sources.flatMap((one) => textAt(one, 'configMap', 'name') ?? []);
+  return names.filter((name) => PART_NAME.test(name));
+}
+
+/** A repository keeps its ConfigMaps apart from the objects to check. */
+function findConfigMap(
+  { objects, target }: Declared,
+  namespace: string,
+  name: string,
+): JsonObject | undefined {
+  const all =
+    target?.manifests ?? objects.map(({ object }) => ({ key: keyOf(object), value: object as JsonObject }));
+  const found = all.find(
+    ({ key }) => key.kind === CONFIG_MAP.kind && key.namespace === namespace && key.name === name,
+  );
+  return found?.value;
+}
+
+function bytesOf(part: Json | undefined): readonly Buffer[] {
+  return Object.values(objectAt(part, 'binaryData')).map((text) => Buffer.from(String(text), 'base64'));
+}
+
+function programProblem(cronJob: KubeObject, declared: Declared): string | undefined {
+  const names = partNames(cronJob);
+  const parts = names.map((name) => findConfigMap(declared, keyOf(cronJob).namespace, name));
+  const missing = names.find((_name, index) => parts[index] === undefined);
+  if (missing !== undefined) return `the ConfigMap ${missing} is not in the manifests`;
+  const [, checksum = ''] = PART_NAME.exec(names[0] ?? '') ?? [];
+  const packed = Buffer.concat(parts.flatMap(bytesOf));
+  return hash('sha256', packed).startsWith(checksum)
+    ? undefined
+    : 'the content of its ConfigMaps was changed';
+}
+
+/** A capture or a dump of a cluster has no parts, so only objects that were never applied count. */
+export function withProgramErrors(candidate: Candidate, declared: Declared): Candidate {
+  const { configMap, cronJob } = candidate;
+  const isDeclaredExport = installerOf(configMap.object) === 'export' && !configMap.object.metadata.uid;
+  const problem = isDeclaredExport && cronJob && programProblem(cronJob, declared);
+  if (!problem) return candidate;
+  const place = configMap.placeOf?.(['data', 'installer']);
+  const error: Diagnostic = {
+    code: 'InvalidConfig',
+    severity: 'error',
+    what: `the export lacks its program, which stops every tick: ${problem}`,
+    fix: "run minutehand install --export DIR, and keep program.yaml in the kustomization's resources",
+    ...(place && { place }),
+  };
+  return { ...candidate, errors: [...candidate.errors, error] };
+}
