@@ -22,3 +22,9 @@ test('a message that names no value stays as it is', () => {
   const message = "use the chart's class postgres-17";
   expect(withInstallCommand(message, 'install')).toBe(message);
 });
+
+test("for an export, a message that names the chart's value gets the export's steps once", () => {
+  const advised = withInstallCommand("set the chart's value backups.bucket or backups.claim.", 'export');
+  expect(advised).toMatch(/backups\.claim \(edit values\.yaml, run minutehand install --export DIR, .*\)\.$/);
+  expect(withInstallCommand(advised, 'export')).toBe(advised);
+});

@@ -1,0 +1,103 @@
+/** `diff` and `validate` on the repositories that the guides for Flux and Argo CD describe. */
+
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
+import { blocksOf, sectionOf } from '#test/cluster/readme/blocks.ts';
+import { findProgram } from '#test/support/find-program.ts';
+import { HELM } from '#test/support/helm.ts';
+import { runMinutehand } from '#test/support/run-cli.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { exported, readTree, type Tree, WITH_BACKUPS } from './workspace.ts';
+
+const PROGRAM = 'minutehand/program.yaml';
+const HANDED_OVER = readFileSync('test/fixtures/install/handed-over.yaml', 'utf8');
+
+function manifestOf(guide: string): string {
+  const section = sectionOf(readFileSync(`docs/guides/${guide}.md`, 'utf8'), 'Install');
+  expect(section).toContain(`minutehand install --export minutehand ${WITH_BACKUPS}\n`);
+  return blocksOf(section).find(({ language }) => language === 'yaml').text;
+}
+
+function fluxFiles(): Tree {
+  const example = readTree(resolve('examples/gitops/flux'));
+  return {
+    'backups/plan.yaml': example['backups/plan.yaml'],
+    'clusters/production/namespaces.yaml': example['clusters/production/namespaces.yaml'],
+    'clusters/production/minutehand.yaml': manifestOf('flux'),
+  };
+}
+
+function argoFiles(): Tree {
+  const example = readTree(resolve('examples/gitops/argo-cd'));
+  const application = parse(example['applications/minutehand.yaml']);
+  Object.assign(application.spec, parse(manifestOf('argo-cd')));
+  return { ...example, 'applications/minutehand.yaml': stringify(application) };
+}
+
+async function run(line: string, tree: Tree) {
+  const cwd = await temporaryFolder(tree);
+  const { code, stdout, stderr } = await runMinutehand(`${line} --now 2027-03-08T12:00:00Z`.split(' '), {
+    cwd,
+  });
+  return { code, text: (stdout + stderr).replace(/\s+/g, ' ') };
+}
+
+function diff(base: Tree, head: Tree) {
+  const under = (name: string, tree: Tree) =>
+    Object.entries(tree).map(([file, text]) => [`${name}/${file}`, text]);
+  const both = Object.fromEntries([...under('base', base), ...under('head', head)]);
+  return run('diff --repo head --base base --fail-on recommended', both);
+}
+
+let first: Promise<Tree> | undefined;
+
+describe.skipIf(!HELM || !findProgram('kustomize')).each([
+  ['Flux', fluxFiles],
+  ['Argo CD', argoFiles],
+])('an export under %s (needs helm and kustomize)', { timeout: 120_000 }, (_, ownFiles) => {
+  async function repository(): Promise<Tree> {
+    first ??= exported({}, WITH_BACKUPS);
+    return { ...(await first), ...ownFiles() };
+  }
+
+  test('as in the guide, it passes validate --strict', async () => {
+    expect(await run('validate --strict --repo .', await repository())).toMatchObject({ code: 0 });
+  });
+
+  test.each([
+    ['an empty program.yaml', PROGRAM, /.*/s, '', 'is not in the manifests'],
+    ['a changed part', PROGRAM, /(?<="0": ".{99})/, 'AAAA', 'was changed'],
+    [
+      'a kustomization without the program',
+      'minutehand/kustomization.yaml',
+      /.*program.*\n/,
+      '',
+      'is not in',
+    ],
+  ])('%s fails diff and validate', async (_, file, from, to, problem) => {
+    const base = await repository();
+    const head = { ...base, [file]: base[file].replace(from, to) };
+    const failure = { code: 3, text: expect.stringMatching(`export lacks its program.*${problem}`) };
+    expect(await diff(base, head)).toEqual(failure);
+    expect(await run('validate --repo .', head)).toEqual(failure);
+  });
+
+  test('a handover outside workloadNamespaces gets the steps for an export', async () => {
+    const base = await repository();
+    const head = { ...base, 'backups/payouts.yaml': HANDED_OVER.replace('shop', 'default') };
+    const steps =
+      "add default to the chart's value workloadNamespaces (edit values.yaml, run minutehand install --export DIR";
+    expect((await diff(base, head)).text).toContain(steps);
+    expect((await run('validate --repo .', head)).text).toContain(steps);
+  });
+
+  test('removing all but kept.yaml while a CronJob is handed over fails diff', async () => {
+    const { 'backups/plan.yaml': _, ...rest } = await repository();
+    const base = { ...rest, 'backups/payouts.yaml': HANDED_OVER };
+    const head = { ...base, 'minutehand/kustomization.yaml': 'resources: [kept.yaml]\n' };
+    const text = expect.stringMatching(/payouts.*Minutehand's CronJob is removed/);
+    expect(await diff(base, head)).toEqual({ code: 3, text });
+  });
+});
