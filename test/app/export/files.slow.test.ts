@@ -77,7 +77,16 @@ describe.skipIf(!HELM)('install --export (needs helm)', { timeout: 120_000 }, ()
 
   test('a build from a copy of the sources in another directory writes the same bytes', async () => {
     const cwd = await temporaryFolder();
-    await execa('cp', ['-r', 'src', 'tools', 'charts', 'package.json', 'package-lock.json', 'tsconfig.json', cwd]);
+    await execa('cp', [
+      '-r',
+      'src',
+      'tools',
+      'charts',
+      'package.json',
+      'package-lock.json',
+      'tsconfig.json',
+      cwd,
+    ]);
     await execa('ln', ['-s', join(process.cwd(), 'node_modules'), cwd]);
     await execa(process.execPath, ['tools/build/bundle.ts', '--outfile=dist/minutehand.mjs'], { cwd });
     const bundle = join(cwd, 'dist/minutehand.mjs');

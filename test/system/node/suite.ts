@@ -1,6 +1,7 @@
 import { afterEach, beforeAll, describe } from 'vitest';
 import { defineBackups } from './scenarios/backups.ts';
 import { defineCancelledRestore } from './scenarios/cancelled-restore.ts';
+import { defineExport } from './scenarios/export.ts';
 import { createBrokenSchedules, defineFailures } from './scenarios/failures.ts';
 import { defineFirstSteps } from './scenarios/first-steps.ts';
 import { defineHandover } from './scenarios/handover.ts';
@@ -18,6 +19,7 @@ afterEach(async ({ task }) => {
 });
 
 describe('the first steps on an empty cluster', defineFirstSteps);
+describe('an export on an empty cluster', defineExport);
 
 describe('a release with an own image', () => {
   beforeAll(install);

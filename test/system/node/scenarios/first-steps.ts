@@ -72,7 +72,7 @@ function follow(page: string, heading: string, file?: string): string {
   return textsOf('sh').join('');
 }
 
-async function emptyCluster(): Promise<void> {
+export async function emptyCluster(): Promise<void> {
   for (const namespace of ['minutehand', SYSTEM])
     await run(`helm uninstall minutehand -n ${namespace} --ignore-not-found --no-hooks`);
   await kubectl('delete cronjob/broken cronjob/nightly -n default --ignore-not-found');
@@ -81,7 +81,7 @@ async function emptyCluster(): Promise<void> {
 }
 
 /** The reader's database. The cluster has no DNS, so its Secret has the server's address. */
-async function startDatabase(): Promise<void> {
+export async function startDatabase(): Promise<void> {
   await POSTGRESQL.start();
   await POSTGRESQL.run(POSTGRESQL.seed);
   const { data } = await get(`secret/${POSTGRESQL.name}`);
@@ -90,7 +90,7 @@ async function startDatabase(): Promise<void> {
   for (const object of [secret, workload]) await kubectl('create -n shop -f -', JSON.stringify(object));
 }
 
-async function awaitAlert(name: string): Promise<string> {
+export async function awaitAlert(name: string): Promise<string> {
   const findAlert = async () =>
     (await receivedMessages()).find(({ text }) => text.includes(`default/${name}`));
   const { text } = await eventually('the alert arrives', findAlert, 10);
