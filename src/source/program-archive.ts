@@ -25,6 +25,11 @@ export interface ProgramArchive {
   readonly parts: readonly string[];
 }
 
+/** @param parts in base64 */
+export function checksumOf(parts: readonly string[]): string {
+  return hash('sha256', Buffer.concat(parts.map((part) => Buffer.from(part, 'base64'))));
+}
+
 export function packProgram(directory: string = BUILD_DIRECTORY): ProgramArchive {
   const libraries = readdirSync(join(directory, 'lib')).map((name) => `lib/${name}`);
   const paths = ['minutehand.mjs', 'program.cjs', ...libraries.sort()];
@@ -35,5 +40,5 @@ export function packProgram(directory: string = BUILD_DIRECTORY): ProgramArchive
   const parts: string[] = [];
   for (let start = 0; start < packed.length; start += PART_BYTES)
     parts.push(packed.toString('base64', start, start + PART_BYTES));
-  return { sha256: hash('sha256', packed), parts };
+  return { sha256: checksumOf(parts), parts };
 }

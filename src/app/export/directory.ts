@@ -1,8 +1,7 @@
 /** Reads the directory of an export, and rejects one whose files an export would replace or hide. */
 
-import { type Dirent, readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
 import { invalidOptions, type MinutehandError } from '#app/result.ts';
+import { type FlatDirectory, type FlatEntry, readFlatDirectory } from '#source/files/flat-directory.ts';
 import { GENERATED_FILES, isGenerated } from './files.ts';
 
 export const VALUES_FILE = 'values.yaml';
@@ -17,30 +16,34 @@ export interface ExportDirectory {
   readonly texts: ReadonlyMap<string, string>;
 }
 
-export function unchanged(problem: string, details?: readonly string[]): MinutehandError {
-  return invalidOptions(`nothing was changed: ${problem}`, details);
+export function unchanged(problem: string): MinutehandError {
+  return invalidOptions(`nothing was changed: ${problem}`);
 }
 
 export function kustomizationIn({ texts }: ExportDirectory): string | undefined {
   return KUSTOMIZATION_NAMES.map((file) => texts.get(file)).find((text) => text !== undefined);
 }
 
-function listEntries(path: string, name: string): readonly Dirent[] {
+/** The path of a file, for messages. */
+export function shownPath(directory: string, file: string): string {
+  return `${directory.replace(/\/$/, '')}/${file}`;
+}
+
+function listEntries(cwd: string, name: string): FlatDirectory {
   try {
-    return readdirSync(path, { withFileTypes: true });
+    return readFlatDirectory(cwd, name);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT') return [];
     throw unchanged(`${name} is not a readable directory (${code}); name another one`);
   }
 }
 
-function readEntry({ parentPath, name }: Dirent, directory: string): string {
+function readEntry({ name, readText }: FlatEntry, directory: string): string {
   try {
-    return readFileSync(join(parentPath, name), 'utf8');
+    return readText();
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    throw unchanged(`${join(directory, name)} is not a readable file (${code}); repair or move it`);
+    throw unchanged(`${shownPath(directory, name)} is not a readable file (${code}); repair or move it`);
   }
 }
 
@@ -49,22 +52,22 @@ function hasGeneratedFile({ texts }: ExportDirectory): boolean {
 }
 
 /** An export can repair its own file that was emptied, because nothing is lost then. */
-function assertOwnsGeneratedFiles(directory: ExportDirectory, entries: readonly Dirent[]): void {
+function assertOwnsGeneratedFiles(directory: ExportDirectory, entries: readonly FlatEntry[]): void {
   for (const entry of entries.filter(({ name }) => GENERATED_FILES.includes(name))) {
     const text = directory.texts.get(entry.name) ?? '';
     const isEmptied = text.trim() === '' && hasGeneratedFile(directory);
-    if (entry.isFile() && (isGenerated(text) || isEmptied)) continue;
-    const file = join(directory.name, entry.name);
+    if (entry.isFile && (isGenerated(text) || isEmptied)) continue;
+    const file = shownPath(directory.name, entry.name);
     throw unchanged(`${file} was not written by an export; move it, or name another directory`);
   }
 }
 
 /** Without a kustomization, Flux and Argo CD apply all manifests of a directory. With ours, they would prune the others. */
-function assertHasNoOtherManifests(directory: ExportDirectory, entries: readonly Dirent[]): void {
+function assertHasNoOtherManifests(directory: ExportDirectory, entries: readonly FlatEntry[]): void {
   const other = entries.find((entry) => {
     const { name } = entry;
     if (name.startsWith('.') || name === VALUES_FILE) return false;
-    return entry.isDirectory() || /\.(ya?ml|json)$/.test(name) || KUSTOMIZATION_NAMES.includes(name);
+    return entry.isDirectory || /\.(ya?ml|json)$/.test(name) || KUSTOMIZATION_NAMES.includes(name);
   });
   if (other === undefined) return;
   throw unchanged(
@@ -73,8 +76,7 @@ function assertHasNoOtherManifests(directory: ExportDirectory, entries: readonly
 }
 
 export function readExportDirectory(cwd: string, name: string): ExportDirectory {
-  const path = resolve(cwd, name);
-  const entries = listEntries(path, name);
+  const { path, entries } = listEntries(cwd, name);
   const known = [...GENERATED_FILES, VALUES_FILE, ...KUSTOMIZATION_NAMES];
   const present = entries.filter((entry) => known.includes(entry.name));
   const texts = new Map(present.map((entry) => [entry.name, readEntry(entry, name)]));

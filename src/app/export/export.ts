@@ -1,6 +1,5 @@
 /** Renders the chart and the program into a directory that Flux, Argo CD or kubectl applies. It reads no cluster. */
 
-import { join } from 'node:path';
 import { helmError, openHelm, RELEASE } from '#app/install/helm.ts';
 import { readManifest } from '#app/install/manifest.ts';
 import { assertSummaryScheduleIsValid, checkedSummary, programArguments } from '#app/install/prepare.ts';
@@ -10,17 +9,18 @@ import { MinutehandError, rejected, type UseCaseResult } from '#app/result.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
 import { VERSION } from '#app/version.ts';
 import type { JsonObject } from '#core/object/object.ts';
+import { replaceFiles } from '#source/files/replace-files.ts';
 import { BUILT_CHART, type ProgramArchive, packProgram } from '#source/program-archive.ts';
 import {
   type ExportDirectory,
   KUSTOMIZATION_FILE,
   kustomizationIn,
   readExportDirectory,
+  shownPath,
   VALUES_FILE,
 } from './directory.ts';
-import { generatedFiles, kustomizationText, MAIN_FILE } from './files.ts';
+import { generatedFiles, kustomizationText, MAIN_FILE, type YamlWriter } from './files.ts';
 import { exportNotices } from './notices.ts';
-import { replaceFiles } from './replace-files.ts';
 import {
   assertHasNoSecret,
   assertHasNoVariable,
@@ -30,7 +30,7 @@ import {
   valuesText,
 } from './values.ts';
 
-type ExportPorts = Ports & Pick<SinkPorts, 'env'>;
+type ExportPorts = Ports & Pick<SinkPorts, 'env'> & YamlWriter;
 
 export interface ExportOptions extends FirstFlags {
   readonly directory: string;
@@ -92,19 +92,20 @@ async function renderChart(
   const rendering = await helm.attempt(args, hasFile ? undefined : values);
   if (ports.isStopped()) throw new MinutehandError('Stopped');
   if (rendering.ok) return rendering.output;
-  const place = hasFile ? `: ${join(directory.name, VALUES_FILE)}` : '';
+  const place = hasFile ? `: ${shownPath(directory.name, VALUES_FILE)}` : '';
   throw helmError('InvalidOptions', `nothing was changed${place}`, rendering.problem);
 }
 
 /** The values and the kustomization are written once, and then belong to the user. */
 function filesToWrite(
+  writer: YamlWriter,
   directory: ExportDirectory,
   generated: ReadonlyMap<string, string>,
   values: JsonObject,
 ): ReadonlyMap<string, string> {
   const files = new Map([...generated].filter(([file, text]) => directory.texts.get(file) !== text));
-  if (!directory.texts.has(VALUES_FILE)) files.set(VALUES_FILE, valuesText(values));
-  if (kustomizationIn(directory) === undefined) files.set(KUSTOMIZATION_FILE, kustomizationText());
+  if (!directory.texts.has(VALUES_FILE)) files.set(VALUES_FILE, valuesText(writer, values));
+  if (kustomizationIn(directory) === undefined) files.set(KUSTOMIZATION_FILE, kustomizationText(writer));
   return files;
 }
 
@@ -131,14 +132,14 @@ export async function exportManifests(
   const rendered = await renderChart(ports, directory, values, program);
 
   const manifest = await readManifest(ports, rendered);
-  const valuesFile = join(directory.name, VALUES_FILE);
+  const valuesFile = shownPath(directory.name, VALUES_FILE);
   assertHasNoSecret(manifest, valuesFile);
   const summary = checkedSummary(ports, manifest);
   assertSummaryScheduleIsValid(summary);
   assertHasNoVariable(summary, valuesFile);
 
-  const generated = generatedFiles(rendered, summary.storedProgram ? program : undefined);
-  const files = filesToWrite(directory, generated, values);
+  const generated = generatedFiles(ports, rendered, summary.storedProgram ? program : undefined);
+  const files = filesToWrite(ports, directory, generated, values);
   if (!options.isDryRun && files.size > 0) writeFiles(directory, files);
   const document: ExportDocument = {
     formatVersion: 1,

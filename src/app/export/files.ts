@@ -6,9 +6,12 @@ import { JOB_BACKUP_STRATEGY } from '#backups/api/resources.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';
-import { toYaml } from '#render/text/yaml.ts';
 import { parseFile } from '#source/parse.ts';
 import type { ProgramArchive } from '#source/program-archive.ts';
+
+export interface YamlWriter {
+  readonly toYaml: (value: unknown) => string;
+}
 
 const KEPT_FILE = 'kept.yaml';
 const PROGRAM_FILE = 'program.yaml';
@@ -41,7 +44,7 @@ export function isGenerated(text: string): boolean {
   return text.startsWith(HEADER);
 }
 
-export function kustomizationText(): string {
+export function kustomizationText({ toYaml }: YamlWriter): string {
   const type = { apiVersion: 'kustomize.config.k8s.io/v1beta1', kind: 'Kustomization' };
   return toYaml({ ...type, resources: GENERATED_FILES });
 }
@@ -59,18 +62,19 @@ function fileOf(document: string): string {
   return /^kind: JobBackupStrategy$/m.test(document) ? STRATEGIES_FILE : MAIN_FILE;
 }
 
-function streamOf(objects: readonly KubeObject[]): string {
+function streamOf({ toYaml }: YamlWriter, objects: readonly KubeObject[]): string {
   return objects.map((one) => `---\n${toYaml(one)}`).join('');
 }
 
-function keptText(documents: string): string {
+function keptText(writer: YamlWriter, documents: string): string {
   const crds = parseFile('the chart', documents).objects.map(({ object }) => yieldingToOperator(object));
   crds.sort((a, b) => compareText(a.metadata.name, b.metadata.name));
-  return KEPT_WARNING + streamOf([NAMESPACE, ...crds]);
+  return KEPT_WARNING + streamOf(writer, [NAMESPACE, ...crds]);
 }
 
 /** @param program undefined with an own image */
 export function generatedFiles(
+  writer: YamlWriter,
   rendered: string,
   program: ProgramArchive | undefined,
 ): ReadonlyMap<string, string> {
@@ -79,8 +83,8 @@ export function generatedFiles(
   const textOf = (file: string): string => documents.filter((one) => fileOf(one) === file).join('');
   const parts = program ? programParts(program, { annotations: PART_ANNOTATIONS }) : [];
   const bodies = {
-    [KEPT_FILE]: keptText(textOf(KEPT_FILE)),
-    [PROGRAM_FILE]: streamOf(parts),
+    [KEPT_FILE]: keptText(writer, textOf(KEPT_FILE)),
+    [PROGRAM_FILE]: streamOf(writer, parts),
     [MAIN_FILE]: textOf(MAIN_FILE),
     [STRATEGIES_FILE]: textOf(STRATEGIES_FILE),
   };

@@ -1,6 +1,5 @@
 /** Reads or creates the values of an export, and rejects those that an export cannot serve. */
 
-import { join } from 'node:path';
 import type { GivenValues } from '#app/install/given-values.ts';
 import type { Manifest } from '#app/install/manifest.ts';
 import type { ReleaseSummary } from '#app/install/summary.ts';
@@ -10,16 +9,16 @@ import { withoutUrlPaths } from '#core/mask/known-secrets.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { asObject, fieldAt, scalarTextsAt } from '#core/object/value-at.ts';
-import { toYaml } from '#render/text/yaml.ts';
 import { parseData, parseDocuments } from '#source/parse-data.ts';
-import { type ExportDirectory, unchanged, VALUES_FILE } from './directory.ts';
+import { type ExportDirectory, shownPath, unchanged, VALUES_FILE } from './directory.ts';
+import type { YamlWriter } from './files.ts';
 
 export type FirstFlags = Pick<ValueFlags, 'bucket' | 'jobsIn'>;
 
 const NOTHING_GIVEN: GivenValues = { args: [], removals: [], names: () => false };
 const COZYSTACK_API = 'strategy.backups.cozystack.io/v1alpha1';
 
-export function valuesText(values: JsonObject): string {
+export function valuesText({ toYaml }: YamlWriter, values: JsonObject): string {
   const header =
     "# The chart's values. After a change, repeat minutehand install --export on this directory.";
   return `${header}\n${toYaml(values)}`;
@@ -42,7 +41,7 @@ function parseValues(file: string, text: string): JsonObject {
 }
 
 export function readValues({ name, texts }: ExportDirectory, flags: FirstFlags): JsonObject {
-  const file = join(name, VALUES_FILE);
+  const file = shownPath(name, VALUES_FILE);
   const text = texts.get(VALUES_FILE);
   if (text === undefined) return createValues(flags);
   if (flags.bucket !== undefined)

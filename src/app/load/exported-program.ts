@@ -1,9 +1,8 @@
 /** An export must declare the ConfigMaps with the program that its CronJob names. */
 
-import { hash } from 'node:crypto';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyOf } from '#core/object/key.ts';
-import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { itemsAt, objectAt, textAt } from '#core/object/value-at.ts';
 import { POD_SPEC } from '#kubernetes/api/tick-cron-job.ts';
 import type { Manifests } from '#source/manifests.ts';
@@ -38,27 +37,22 @@ function findConfigMap(
   return found?.value;
 }
 
-function bytesOf(part: Json | undefined): readonly Buffer[] {
-  return Object.values(objectAt(part, 'binaryData')).map((text) => Buffer.from(String(text), 'base64'));
-}
-
-function programProblem(cronJob: KubeObject, declared: Declared): string | undefined {
+async function programProblem(cronJob: KubeObject, declared: Declared): Promise<string | undefined> {
   const names = partNames(cronJob);
   const parts = names.map((name) => findConfigMap(declared, keyOf(cronJob).namespace, name));
   const missing = names.find((_name, index) => parts[index] === undefined);
   if (missing !== undefined) return `the ConfigMap ${missing} is not in the manifests`;
   const [, checksum = ''] = PART_NAME.exec(names[0] ?? '') ?? [];
-  const packed = Buffer.concat(parts.flatMap(bytesOf));
-  return hash('sha256', packed).startsWith(checksum)
-    ? undefined
-    : 'the content of its ConfigMaps was changed';
+  const texts = parts.flatMap((part) => Object.values(objectAt(part, 'binaryData')).map(String));
+  const { checksumOf } = await import('#source/program-archive.ts');
+  return checksumOf(texts).startsWith(checksum) ? undefined : 'the content of its ConfigMaps was changed';
 }
 
 /** A capture or a dump of a cluster has no parts, so only objects that were never applied count. */
-export function withProgramErrors(candidate: Candidate, declared: Declared): Candidate {
+export async function withProgramErrors(candidate: Candidate, declared: Declared): Promise<Candidate> {
   const { configMap, cronJob } = candidate;
   const isDeclaredExport = installerOf(configMap.object) === 'export' && !configMap.object.metadata.uid;
-  const problem = isDeclaredExport && cronJob && programProblem(cronJob, declared);
+  const problem = isDeclaredExport && cronJob && (await programProblem(cronJob, declared));
   if (!problem) return candidate;
   const place = configMap.placeOf?.(['data', 'installer']);
   const error: Diagnostic = {

@@ -133,7 +133,7 @@ export async function readInput(
     options,
   );
   const declared = await candidatesAmong(ports, input.objects);
-  const candidates = declared.map((one) => withProgramErrors(one, input));
+  const candidates = await Promise.all(declared.map((one) => withProgramErrors(one, input)));
   return {
     ...input,
     paths,

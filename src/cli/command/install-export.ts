@@ -1,8 +1,7 @@
 /** The part of `install` that handles `--export`. */
 
-import { join } from 'node:path';
 import type { ExitCode } from '#app/exit-code.ts';
-import { VALUES_FILE } from '#app/export/directory.ts';
+import { shownPath, VALUES_FILE } from '#app/export/directory.ts';
 import { type ExportDocument, exportManifests } from '#app/export/export.ts';
 import { invalidOptions } from '#app/result.ts';
 import type { outputFlags } from '#cli/args/flags.ts';
@@ -27,7 +26,7 @@ function assertFlagsApply(flags: Flags, directory: string): void {
     const value = flags[name];
     return Array.isArray(value) ? value.length > 0 : Boolean(value);
   }
-  const file = join(directory, VALUES_FILE);
+  const file = shownPath(directory, VALUES_FILE);
   if (directory === '-') throw invalidOptions('--export cannot write to standard output; name a directory');
   if (isGiven('slack'))
     throw invalidOptions(
@@ -54,10 +53,11 @@ function exportText(document: ExportDocument): string {
   return `${summary}${outcome}\n`;
 }
 
-export function runExport(io: Io, flags: Flags, directory: string): Promise<ExitCode> {
+export async function runExport(io: Io, flags: Flags, directory: string): Promise<ExitCode> {
   assertFlagsApply(flags, directory);
   const { bucket, 'jobs-in': jobsIn = [], 'dry-run': isDryRun, output, 'no-color': noColor } = flags;
-  const exporting = exportManifests(io, { directory, bucket, jobsIn, isDryRun });
+  const { toYaml } = await import('#render/text/yaml.ts');
+  const exporting = exportManifests({ ...io, toYaml }, { directory, bucket, jobsIn, isDryRun });
   return presentResult(io, { output, 'no-color': noColor }, exporting, ({ document }) =>
     exportText(document()),
   );
