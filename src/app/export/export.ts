@@ -77,7 +77,6 @@ async function renderChart(
     cwd,
     env: ports.env,
     kubeconfig: undefined,
-    context: undefined,
     resolvedContext: undefined,
   });
   const args = [
