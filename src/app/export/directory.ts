@@ -1,8 +1,9 @@
 /** Reads the directory of an export, and rejects one whose files an export would replace or hide. */
 
 import { invalidOptions, type MinutehandError } from '#app/result.ts';
+import { isGenerated } from '#source/files/export-header.ts';
 import { type FlatDirectory, type FlatEntry, readFlatDirectory } from '#source/files/flat-directory.ts';
-import { GENERATED_FILES, isGenerated } from './files.ts';
+import { GENERATED_FILES } from './files.ts';
 
 export const VALUES_FILE = 'values.yaml';
 export const KUSTOMIZATION_FILE = 'kustomization.yaml';

@@ -68,10 +68,8 @@ export async function assertNamespacesExist(
     missing.name,
     others.map(({ metadata }) => metadata.name),
   );
-  const otherFix =
-    nearest === undefined
-      ? 'leave it out of --jobs-in, --set and --values, or'
-      : `did you mean ${nearest}? Otherwise`;
+  const guess = nearest === undefined ? '' : `did you mean ${nearest}? Otherwise `;
+  const otherFix = `${guess}leave it out of --jobs-in, --set and --values, or`;
   const [create] = creationCommands(cluster, [missing]);
   throw invalidOptions(`${subject} does not exist; ${otherFix} create it with ${create}`);
 }

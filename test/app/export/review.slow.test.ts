@@ -84,6 +84,18 @@ describe.skipIf(!HELM || !findProgram('kustomize')).each([
     expect(await run('validate --repo .', head)).toEqual(failure);
   });
 
+  test('diff mentions an edit of values.yaml only if no new export has followed it', async () => {
+    const base = await repository();
+    const values = base['minutehand/values.yaml'].replace('backups/production', 'backups/other');
+    const edited = { ...base, 'minutehand/values.yaml': values };
+    expect((await diff(base, edited)).text).toContain(
+      'run minutehand install --export minutehand, and commit',
+    );
+    const renewed = await diff(base, await exported(edited));
+    expect(renewed.text).toContain('backups/other');
+    expect(renewed.text).not.toContain('values.yaml');
+  });
+
   test('a handover outside workloadNamespaces gets the steps for an export', async () => {
     const base = await repository();
     const head = { ...base, 'backups/payouts.yaml': HANDED_OVER.replace('shop', 'default') };

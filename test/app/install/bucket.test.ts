@@ -17,6 +17,7 @@ test.each([
   's3://minio:9000/vault',
   's3://vault?region=eu',
   'gs://vault',
+  'My Backups',
   'arn:aws:s3:::vault',
 ])('--bucket %s is rejected in words', (text) => {
   expect(() => readBucket(text)).toThrow('write BUCKET/PREFIX or s3://BUCKET/PREFIX');

@@ -31,6 +31,7 @@ import type { UnresolvedRender } from '#review/repository/walk/unresolved-render
 import type { WalkContext } from '#review/repository/walk/walk.ts';
 import { KINDS_WITHOUT_RUNS } from '#source/comparable.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
+import { exportValuesState, staleExportText } from './export-values.ts';
 import { HELMFILE, rendererAdvice } from './renderer-advice.ts';
 
 export interface UnrenderedFile extends UnresolvedInput {
@@ -126,6 +127,11 @@ function whyUnrendered(
   return isRemoved ? cause : `${cause}; ${adviceFor(path, checkout)}`;
 }
 
+function messageOf(path: string, failedBuild: UnresolvedRender | undefined, context: WalkContext): string {
+  if (exportValuesState(path, context) === 'stale') return staleExportText(path);
+  return `${path} may hold a schedule, but ${whyUnrendered(path, failedBuild, context)}`;
+}
+
 /**
  * The unread files that look like schedules. If some Flux or Argo CD object was not followed, every changed file that
  * could feed a build is included too.
@@ -152,11 +158,14 @@ export function findUnrenderedFiles(
     (!isScoped && manifestFiles(context).some(isUndiscovered));
   const isIncomplete = hasUnfollowed || (!isScoped && mayBeDeployed);
   const listsSchedules = !isScoped || unresolvedRenders.some(({ reason }) => reason === 'generator');
-  const files = unread.filter(
-    (file) =>
+  const files = unread.filter((file) => {
+    const state = exportValuesState(file, context);
+    if (state !== undefined) return state === 'stale';
+    return (
       (isIncomplete && isFileChanged(file, workspace) && canFeedBuild(file, hasUnfollowed, context)) ||
-      (listsSchedules && looksLikeSchedule(file, mayBeDeployed, context)),
-  );
+      (listsSchedules && looksLikeSchedule(file, mayBeDeployed, context))
+    );
+  });
   // A chart that is never rendered counts as a whole.
   const units = files.map((file) => {
     const chart = chartOf(file, checkout);
@@ -170,7 +179,6 @@ export function findUnrenderedFiles(
   return [...new Set(units)].map((path): UnrenderedFile => {
     const isUnlisted = used.has(findKustomizationFile(posix.dirname(path), checkout) ?? '');
     const failedBuild = isUnlisted ? undefined : failedBuilds.find((one) => mayDeployThrough(one, path));
-    const why = whyUnrendered(path, failedBuild, context);
     const ownFiles = filesBelow(checkout, path).filter((file) => !releaseValues.has(file));
     return {
       id: path,
@@ -179,7 +187,7 @@ export function findUnrenderedFiles(
       ...(!isIncomplete && !isScoped && { use: isInComponent(path, context) ? 'optional' : 'unused' }),
       ...(failedBuild && { isBehindFailedBuild: true }),
       reason: 'not-rendered',
-      message: `${path} may hold a schedule, but ${why}`,
+      message: messageOf(path, failedBuild, context),
       file: shown(checkout.isDirectory(path) ? joinPaths(path, 'Chart.yaml') : path),
       line: 1,
       needsRenderer: rendererAdvice(path, checkout) !== undefined,
