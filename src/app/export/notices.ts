@@ -1,4 +1,4 @@
-/** What the user must know before applying an export. The chart's notes are not part of a rendering. */
+/** Builds the warnings and notes for an export, because `helm template` does not render NOTES.txt. */
 
 import type { ReleaseSummary } from '#app/install/summary.ts';
 import { type Notice, notice } from '#app/result.ts';

@@ -30,7 +30,7 @@ function createValues({ bucket, jobsIn }: FirstFlags): JsonObject {
   return nextValues(firstValues(false), { bucket, jobsIn, slackUrl: undefined, given: NOTHING_GIVEN });
 }
 
-/** Helm 3 and 4 differ in what they make of a repeated key or a second document. */
+/** Helm 3 and 4 handle duplicate keys and multiple documents differently. */
 function parseValues(file: string, text: string): JsonObject {
   const error = parseData(file, text).diagnostics.find(isError);
   if (error)

@@ -1,4 +1,4 @@
-/** Deals with the namespaces that the values name, and that the cluster lacks. */
+/** Handles namespaces that are listed in the values but missing from the cluster. */
 
 import { objectsIn } from '#app/load/list.ts';
 import type { OpenedStore } from '#app/ports.ts';

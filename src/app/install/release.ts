@@ -53,7 +53,7 @@ export function hasWorked({ status, description }: Revision): boolean {
   return ['deployed', 'superseded', 'uninstalling'].includes(status) && !NEVER_DEPLOYED.test(description);
 }
 
-/** Whether Helm is at work on the revision, or was stopped there. It then accepts no upgrade. */
+/** Whether a Helm operation is in progress or was interrupted. Helm rejects upgrades in that state. */
 export function isChanging({ status }: Revision): boolean {
   return status === 'uninstalling' || status.startsWith('pending-');
 }

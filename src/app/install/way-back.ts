@@ -1,4 +1,4 @@
-/** Finds the commands that undo a change, and that work in the state in which it has left the cluster. */
+/** Builds the rollback or uninstall commands for a failed install, based on the current cluster state. */
 
 import { hasGaps, objectsIn } from '#app/load/list.ts';
 import { MinutehandError, type Notice, notice } from '#app/result.ts';
@@ -128,7 +128,7 @@ async function uninstallAdvice(
   ];
 }
 
-/** An outage must not hide the failure that the advice is for. */
+/** An API error while building the advice must not hide the original failure. */
 async function adviceOr(plain: string, advice: Promise<readonly string[]>): Promise<readonly string[]> {
   try {
     return await advice;
@@ -147,7 +147,7 @@ function checkedUninstall(
   return adviceOr(plain, uninstallAdvice(session, purpose, latest));
 }
 
-/** Returns the lines that lead from the latest revision back to the last one that worked, or to no release. */
+/** Returns the steps to roll back to the last working revision, or to uninstall if there is none. */
 export function undoAdvice(
   session: InstallSession,
   purpose: string,

@@ -8,7 +8,7 @@ import { tickContainer } from '#kubernetes/api/tick-cron-job.ts';
 
 /** Kubernetes removes the Job of a command that was killed. */
 const TTL_SECONDS = 60;
-/** The Job's deadline deletes its pod, so it must come after the command's last look. */
+/** The Job's deadline deletes its pod, so it must be later than the command's last poll. */
 const DEADLINE_MARGIN_SECONDS = 10;
 
 export interface TestJobOptions {

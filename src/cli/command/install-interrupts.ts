@@ -11,11 +11,11 @@ const ABANDONED =
 
 export interface Interrupts {
   readonly isStopped: () => boolean;
-  /** From now on, the first signal only asks the command to stop, so that Helm can record how far it has come. */
+  /** From now on, the first signal only asks the command to stop, so that Helm can record the release's status. */
   readonly startWriting: () => void;
 }
 
-/** Unlike `io.isStopped`, this cancels no reads, which the command needs to find the way back. */
+/** Unlike `io.isStopped`, this cancels no reads, which the command needs to build the rollback advice. */
 export function watchInterrupts(io: Io): Interrupts {
   let isWriting = false;
   let isStopped = false;

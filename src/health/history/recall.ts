@@ -41,7 +41,7 @@ function standIn(record: SlotRecord): Run {
   };
 }
 
-/** Stands in for a failed run of which nothing but the slot is known. */
+/** Returns a placeholder for a failed run that was deleted. Only its slot is known. */
 export function deletedFailure(slot: Instant): Run {
   return standIn({ outcome: 'failed', slot, last: slot, count: 1 });
 }

@@ -1,4 +1,4 @@
-/** Records what a stuck run has cost. A run that merely overruns leaves skipped slots, and no cause. */
+/** Records the slots that a stuck run blocks as missed. Slots blocked by a normal overrun stay skipped. */
 
 import { STUCK_SECONDS } from '#core/decide/stuck-run.ts';
 import type { Instant } from '#core/time/instant.ts';

@@ -306,7 +306,7 @@ function stillUnstarted({ name, run, started: since, now, evidence }: Suspect): 
   return cause === undefined ? undefined : { reason: 'RunPending', message, since, cause };
 }
 
-/** Tells a Job that has run from one that has never started. */
+/** Distinguishes a Job that has run from one that has never started. */
 function startProblem({ name, series, run, evidence }: Suspect, { text }: PodCause): string {
   if (namesExit(text)) return `${name} has been crashing`;
   const hasEndedPod = isJob(run) && countOf(run.object, 'failed') + countOf(run.object, 'succeeded') > 0;

@@ -47,7 +47,7 @@ const NO_HISTORY: Deleter = {
   seconds: 0,
 };
 
-/** The events that say who has deleted a pod are no warnings, and a drain leaves none. */
+/** Events about a pod's deletion are not Warning events, and a drain emits no Warning event. */
 const REMOVED = 'it was deleted or removed from its node, as in a drain, a preemption or a scale-down';
 const CHECK_NODES = 'check what happened to the nodes';
 const REPLACED =
@@ -58,7 +58,7 @@ const ERROR = /exited with \d+( \(|[^;:]*: )|the pod was stopped|\b(Evicted|Pree
 /** A pod that cannot start does not fail its Job, so such a problem had passed. Only these parts of a cause count. */
 const AFTER_START =
   /container \S+ exited with \d+|(a deleted pod reported )?NodeNotReady[^;]*|(Container|Pod) [^;]* FailJob rule/g;
-/** The cause that the run history gives to a run of which it knows nothing. */
+/** The default cause that the run history records for a deleted run. */
 const ONLY_DELETED = /^the run was deleted/;
 const DISRUPTION = /EvictionByEvictionAPI|PreemptionByScheduler|DeletionBy\w+|Evicted: The node was low/;
 
@@ -76,7 +76,7 @@ function hasExpired({ series, run, reason, context }: Failure, ttl: number): boo
   return (startOfRun(run) ?? 0) + ttl <= context.now;
 }
 
-/** The settings that have deleted the Job by now. A Job that is still listed may be on its way out. */
+/** The settings that have deleted the Job by now. A Job that is still listed may be terminating. */
 function jobDeleters(failure: Failure): readonly Deleter[] {
   const { spec } = failure.series.object;
   const found = memberAt(spec, 'failedJobsHistoryLimit') === 0 ? [NO_HISTORY] : [];

@@ -1,4 +1,4 @@
-/** Finds the stretches in which a schedule had no timely success. */
+/** Groups a schedule's consecutive failed, lost and stuck slots into incidents. */
 
 import type { Instant } from '#core/time/instant.ts';
 import { type SlotRecord, wasStuck } from '#health/history/records.ts';
@@ -46,7 +46,7 @@ export function hasHarm({ failed, lost, stuck }: Harm): boolean {
   return failed + lost + stuck > 0;
 }
 
-/** A run that is stuck beyond its following slot is as good as lost. */
+/** A run that is stuck beyond its next slot is treated like a lost slot. */
 export function hasLostSlots({ lost, stuck }: Harm): boolean {
   return lost + stuck > 0;
 }

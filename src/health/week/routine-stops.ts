@@ -1,4 +1,4 @@
-/** Takes what a cluster's routine stops have cost out of a schedule's problems. */
+/** Excludes the slots in a cluster's routine stops from a schedule's problems. */
 
 import { firstAfter } from '#core/slot/search.ts';
 import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
@@ -40,7 +40,7 @@ function withoutWait(record: SlotRecord, stops: readonly Period[], timing: Timin
   return isFarOverdue(slot, seconds - waited, next) ? record : { ...record, cause: undefined };
 }
 
-/** Counts the slots that the stops have cost as skipped. */
+/** Counts the slots that were lost in a routine stop as skipped. */
 export function withRoutineStops(
   record: SlotRecord,
   stops: readonly Period[],

@@ -13,7 +13,7 @@ export const JOB_FAILURE_REASONS: readonly string[] = [
   'FailedIndexes',
 ];
 
-/** These open the note that ends a cause, and says why the pod is gone. */
+/** Prefixes of the note at the end of a cause, which says why the pod is gone. */
 export const GONE_NOTE = 'its pod is gone: ';
 export const DEADLINE_NOTE = 'activeDeadlineSeconds is ';
 const NOTE = new RegExp(`(^|; )(${GONE_NOTE}|${DEADLINE_NOTE}).*`, 's');

@@ -1,4 +1,4 @@
-/** The symbols by which a reader tells alerts from recoveries. */
+/** The symbols that distinguish alerts from recoveries in a chat. */
 
 import type { AlertEvent } from '#health/notify/event.ts';
 import { isPause } from '#health/notify/pauses.ts';

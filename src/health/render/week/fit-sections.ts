@@ -7,7 +7,7 @@ import { sizeOf } from '#health/render/notify/chat.ts';
 export type Line = readonly [string, ...string[]];
 
 export interface Section {
-  /** What the footer calls the items that did not fit. */
+  /** The footer's label for the items that did not fit. */
   readonly label: string;
   /** Sections get their space in this order. The urgent ones leave up to half of it to those about backups. */
   readonly rank: 'urgent' | 'backups' | 'rest';

@@ -1,4 +1,4 @@
-/** Words the problems of a week: what is broken now, outages, lost slots, and the failures that have ended. */
+/** Renders the problems of a week: what is broken now, outages, lost slots, and the failures that have ended. */
 
 import { secondsOf } from '#core/model/gap.ts';
 import { grouped, plural } from '#core/text/plural.ts';

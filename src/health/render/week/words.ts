@@ -1,4 +1,4 @@
-/** The words that the lines of the weekly summary share. */
+/** Formatting helpers for the lines of the weekly summary. */
 
 import { plural } from '#core/text/plural.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
