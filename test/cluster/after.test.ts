@@ -21,7 +21,7 @@ import {
   type ShardedChart,
 } from './world/sharded-chart.ts';
 
-const FIRSTS = { load: 'extract', report: 'load', migrate: 'plan/dump' };
+const PREDECESSORS = { load: 'extract', report: 'load', migrate: 'plan/dump' };
 const container = { name: 'main', image: 'app:1' };
 const jobTemplate = {
   spec: { backoffLimit: 0, template: { spec: { restartPolicy: 'Never', containers: [container] } } },
@@ -38,17 +38,17 @@ const shardOf = (name: string): number =>
 function schedulesAt(slot: number) {
   const time = new Date(slot * 1000);
   const common = { cron: `${time.getUTCMinutes()} ${time.getUTCHours()} * * *`, group: '' };
-  const followers = Object.entries(FIRSTS).map(([name, after]) => ({
+  const followers = Object.entries(PREDECESSORS).map(([name, after]) => ({
     ...common,
     name,
     annotations: { after },
     spec: { jobTemplate, successfulJobsHistoryLimit: name === 'load' ? 0 : 3 },
   }));
-  const firsts = [
+  const predecessors = [
     { ...common, name: 'extract', native: true, spec: { jobTemplate } },
     { ...common, name: 'dump', plan: true },
   ];
-  return memberObjects([...firsts, ...followers], NAMESPACE);
+  return memberObjects([...predecessors, ...followers], NAMESPACE);
 }
 
 async function unfinishedJobs() {
@@ -97,7 +97,7 @@ async function health() {
   return Object.fromEntries(schedules.map((one) => [one.name, one]));
 }
 
-async function failTheFirsts(slot: number): Promise<void> {
+async function failThePredecessors(slot: number): Promise<void> {
   await until('Kubernetes starts extract', async () => (await running()).length > 0 || undefined, 120_000);
   expect(now()).toBeGreaterThanOrEqual(slot);
   await chart.killedTick(now(), shardOf('dump'), createsRun, faults.hangAfter);
@@ -164,7 +164,7 @@ function define() {
       const audit = server.auditTail();
       await audit.next();
 
-      await failTheFirsts(slot);
+      await failThePredecessors(slot);
       await repairTheChain();
       await repairTheBackup();
       await shardedTicks();
@@ -175,11 +175,11 @@ function define() {
       );
       const ofFollowers = creates
         .map(({ objectRef }) => objectRef.name)
-        .filter((name) => name.split('-')[0] in FIRSTS);
-      expect(ofFollowers).toEqual(Object.keys(FIRSTS).map((name) => `${name}-${slot / 60}`));
+        .filter((name) => name.split('-')[0] in PREDECESSORS);
+      expect(ofFollowers).toEqual(Object.keys(PREDECESSORS).map((name) => `${name}-${slot / 60}`));
       const rows = await health();
       expect(rows.extract.reason).toBe('Succeeded');
-      for (const name of Object.keys(FIRSTS))
+      for (const name of Object.keys(PREDECESSORS))
         expect(rows[name].history.slots, name).toMatchObject([{ outcome: 'succeeded' }]);
     },
     600_000 * TIMEOUT_FACTOR,

@@ -3,7 +3,7 @@ import { judgeFinding } from '#app/next-run/reference-check.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import { diagnosticError } from '#app/result.ts';
 import { decideTick, type Tick, unreachableDiagnostics, wholeChangeSet } from '#app/tick/tick.ts';
-import { firstsOf } from '#core/after/links.ts';
+import { predecessorsOf } from '#core/after/links.ts';
 import { decidedEntries } from '#core/forecast/entries.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { scheduleKinds, typesOf } from '#core/kind/types-of.ts';
@@ -147,8 +147,8 @@ async function overManifests(
 async function withoutStatuses(base: ConfiguredSide, head: ConfiguredSide): Promise<DecidedSides> {
   const tick = await decide(base.input.objects, base, undefined);
   const declared = [...base.input.objects, ...head.input.objects].map(({ object }) => object);
-  const firsts = new Set(firstsOf(declared, tick).map(idOf));
-  const assumed = assumeLatestSlotsRan(tick.reconciliation, base.request.read.settings, firsts);
+  const predecessors = new Set(predecessorsOf(declared, tick).map(idOf));
+  const assumed = assumeLatestSlotsRan(tick.reconciliation, base.request.read.settings, predecessors);
   return overManifests(base, head, assumed);
 }
 

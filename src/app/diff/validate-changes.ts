@@ -10,7 +10,7 @@ import {
 } from '#app/validate/check-object.ts';
 import { groupDeadlineWarnings } from '#app/validate/group-deadlines.ts';
 import { misspelledKindDiagnostic } from '#app/validate/unknown-kind.ts';
-import { firstsOf } from '#core/after/links.ts';
+import { predecessorsOf } from '#core/after/links.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import { knownTypes, typesOf } from '#core/kind/types-of.ts';
 import {
@@ -161,7 +161,7 @@ async function validateSide(
   return { ...side, diagnostics: mergeFindings(side.diagnostics, found, checked) };
 }
 
-/** The unchanged followers of changed schedules. A first's new time can put it after them, or near their deadline. */
+/** The unchanged followers of changed schedules. A predecessor's new time can put it after them, or near their deadline. */
 function unchangedFollowers(
   head: ComparedSide,
   tick: Tick,
@@ -169,7 +169,7 @@ function unchangedFollowers(
 ): ReadonlySet<string> {
   const changed = new Set(touched.map(({ source }) => idOf(source)));
   const followsChange = ({ object }: SourcedObject): boolean =>
-    firstsOf([object], tick).some((first) => changed.has(idOf(first)));
+    predecessorsOf([object], tick).some((first) => changed.has(idOf(first)));
   const ids = head.sources.filter(followsChange).map(idOf);
   return new Set(ids.filter((id) => !changed.has(id)));
 }

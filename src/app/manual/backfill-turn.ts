@@ -24,9 +24,9 @@ function assertNotExcluded({ decision }: Entry, now: Instant): void {
     throw new MinutehandError('Blocked', `${hold.what}: try again then, or use \`despiteExclusion\``);
 }
 
-function assertFirstHasSucceeded({ first }: Entry, slots: readonly Instant[]): void {
+function assertPredecessorHasSucceeded({ predecessor }: Entry, slots: readonly Instant[]): void {
   for (const slot of slots) {
-    const hold = first?.holdOf(slot);
+    const hold = predecessor?.holdOf(slot);
     if (hold === undefined) continue;
     const problem = `the slot ${formatInstant(slot)} cannot start, because ${hold.what}`;
     throw new MinutehandError('Blocked', `${problem}: resolve that, or use \`despiteRunning\``);
@@ -56,7 +56,7 @@ export function assertBackfillMayStart(
 ): void {
   if (despiteRunning || slots.length === 0) return;
   if (!despiteExclusion) assertNotExcluded(entry, evaluation.now);
-  assertFirstHasSucceeded(entry, slots);
+  assertPredecessorHasSucceeded(entry, slots);
   assertGroupIsFree(entry);
   assertNoMemberIsDue(evaluation, entry, slots);
 }

@@ -5,7 +5,7 @@ import { parseScheduleRef } from '#app/query/object-ref.ts';
 import { MinutehandError, notice, rejected, type UseCaseResult } from '#app/result.ts';
 import type { Evaluation } from '#app/tick/tick.ts';
 import { withEvaluation } from '#app/tick/with-evaluation.ts';
-import { openFirsts } from '#core/after/open-firsts.ts';
+import { openPredecessors } from '#core/after/open-predecessors.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
@@ -83,7 +83,7 @@ export function suspensionChanger(
             {
               observed: tick.observed,
               groupOf: openGroups(tick),
-              firstOf: openFirsts({ ...tick, now }),
+              predecessorOf: openPredecessors({ ...tick, now }),
               settings,
               now,
             },

@@ -53,7 +53,7 @@ export function toRoutable(schedule: KubeObject): Routable {
   return { key: keyOf(schedule), labels: schedule.metadata.labels ?? {} };
 }
 
-/** Returns a test for whether a sink of a follower also gets the alerts of its first. A follower without a sink passes. */
+/** Returns a test for whether a sink of a follower also gets the alerts of its predecessor. A follower without a sink passes. */
 export function sharedSinkTest(
   notifications: Notifications,
 ): (follower: KubeObject, first: KubeObject) => boolean {

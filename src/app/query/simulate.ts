@@ -4,7 +4,7 @@ import type { Registry } from '#app/ports.ts';
 import { invalidOptions, MinutehandError, type UseCaseResult } from '#app/result.ts';
 import { type Evaluation, resultStatusOfReads } from '#app/tick/tick.ts';
 import { withEvaluation } from '#app/tick/with-evaluation.ts';
-import { withFirstsSelected } from '#core/after/links.ts';
+import { selectPredecessors } from '#core/after/links.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import { asDecidedEntry, decidedEntry } from '#core/forecast/entries.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
@@ -138,7 +138,7 @@ async function runTicks(
   const problem = unmatchedPodRuleMessage(pods, counts);
   if (problem !== undefined) throw invalidOptions(problem);
   const steps = simulateStepwise({
-    observed: withFirstsSelected(tick),
+    observed: selectPredecessors(tick),
     kinds,
     settings,
     from: now,

@@ -9,7 +9,7 @@ import {
   SMALL,
 } from '#app/load/list.ts';
 import { isSelected, type Selection } from '#app/load/select.ts';
-import { firstsOf } from '#core/after/links.ts';
+import { predecessorsOf } from '#core/after/links.ts';
 import type { Origin } from '#core/capture/capture.ts';
 import { draftSchedules } from '#core/decide/draft.ts';
 import { membersByUid } from '#core/group/members.ts';
@@ -146,9 +146,9 @@ function planReads(
     now,
   });
   const scans = new Set(changed.filter((one) => !known.has(one)).map(namespaceOf));
-  // Only the first's runs show whether an unhealthy or waiting follower is released, and the history may have them.
+  // Only the predecessor's runs show whether an unhealthy or waiting follower is released, and the history may have them.
   const mayWait = (one: KubeObject): boolean => historyOf(one)?.version === '';
-  for (const first of firstsOfKind(request, mayWait)) scans.add(namespaceOf(first));
+  for (const predecessor of predecessorsOfKind(request, mayWait)) scans.add(namespaceOf(predecessor));
   const seen = new Set(afterTick?.finishedRuns.get(kind)?.map(({ metadata }) => nameId(metadata)));
   const lookups = drafts.flatMap(({ source: { object }, entry }) => {
     const [namespace, stored] = [namespaceOf(object), historyOf(object)];
@@ -195,18 +195,18 @@ async function listIfShort(
     : { isWhole, listing: listing.state === 'read' ? collector.listing() : listing };
 }
 
-/** The firsts of these followers, if they are of the request's kind. */
-function firstsOfKind(
+/** The predecessors of these followers, if they are of the request's kind. */
+function predecessorsOfKind(
   request: RunsRequest,
   isWanted: (follower: KubeObject) => boolean,
 ): readonly KubeObject[] {
   const all = request.kinds.flatMap(({ resource }) => objectsOf(request.observed, resource));
   const followers = all.map(({ object }) => object).filter((one) => afterText(one) && isWanted(one));
-  const firsts = firstsOf(followers, request).filter(({ kind }) => kind === request.kind);
-  return firsts.map(({ object }) => object);
+  const predecessors = predecessorsOf(followers, request).filter(({ kind }) => kind === request.kind);
+  return predecessors.map(({ object }) => object);
 }
 
-/** Selects schedules of the kind, and those that they may wait for: their firsts, and the members of their groups. */
+/** Selects schedules of the kind, and those that they may wait for: their predecessors, and the members of their groups. */
 function schedulesWithAwaited(
   request: RunsRequest,
   isWanted: (schedule: KubeObject) => boolean,
@@ -214,8 +214,8 @@ function schedulesWithAwaited(
   const members = [...membersByUid(request).values()];
   const groups = new Set(members.filter(isWanted).map(groupIdOf));
   const all = objectsOf(request.observed, request.kind.resource).map(({ object }) => object);
-  const firsts = new Set(firstsOfKind(request, isWanted));
-  return all.filter((one) => groups.has(groupIdOf(one)) || firsts.has(one) || isWanted(one));
+  const predecessors = new Set(predecessorsOfKind(request, isWanted));
+  return all.filter((one) => groups.has(groupIdOf(one)) || predecessors.has(one) || isWanted(one));
 }
 
 /** Reads the runs that have not succeeded, and the successful ones that the run history lacks. */

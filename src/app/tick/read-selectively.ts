@@ -1,7 +1,7 @@
 /** Reads parts of the lists that are too large to read in full. */
 
 import { LOOKUPS_AT_ONCE, listType, lookUp, type Reader } from '#app/load/list.ts';
-import { withFirstsSelected } from '#core/after/links.ts';
+import { selectPredecessors } from '#core/after/links.ts';
 import type { ScheduleInput } from '#core/decide/draft.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import type { MemberLists } from '#core/group/members.ts';
@@ -84,7 +84,7 @@ interface RunRead {
   readonly kind: ScheduleKind;
   readonly list: PlannedList;
   readonly swept: ReadonlySet<string>;
-  readonly firsts: ReadonlySet<KubeObject>;
+  readonly predecessors: ReadonlySet<KubeObject>;
 }
 
 /** Lists the namespaces of these schedules and keeps the runs that they need. */
@@ -126,14 +126,14 @@ async function withUndecidedMembers(
   return withScan(read, observed, [], completed?.field, uncovered);
 }
 
-/** A first need not be selected, but a scan keeps successful runs only for the schedules that have an entry. */
+/** A predecessor need not be selected, but a scan keeps successful runs only for the schedules that have an entry. */
 function entriesOf(
   { input, kind }: RunRead,
   observed: Observed,
   schedules: readonly KubeObject[],
 ): readonly Entry[] {
   return provisionalEntries(
-    { ...input, observed: withFirstsSelected({ ...input, observed }) },
+    { ...input, observed: selectPredecessors({ ...input, observed }) },
     kind,
     schedules,
   );
@@ -145,23 +145,23 @@ async function withRecentRuns(
   given: Observed,
   schedules: readonly KubeObject[],
 ): Promise<Observed> {
-  const { reader, input, kind, swept, firsts } = read;
+  const { reader, input, kind, swept, predecessors } = read;
   const entries = entriesOf(read, given, schedules);
   const before = await withUndecidedMembers(read, given, schedules, entries);
   if (kind.completed === undefined) return withScan(read, before, entries);
   const isListed = excludedFieldValue(listingOf(before, kind.run)) !== undefined;
   const unswept = entries.filter((entry) => !swept.has(namespaceOf(entry)));
   const unfinished = isListed ? before : await withScan(read, before, unswept, kind.completed.field);
-  const firstUids = new Set([...firsts].map(({ metadata }) => metadata.uid));
+  const predecessorUids = new Set([...predecessors].map(({ metadata }) => metadata.uid));
   const groups = Map.groupBy(
     unfinished === before ? entries : entriesOf(read, unfinished, schedules),
     namespaceOf,
   );
   // No name finds the manual run that releases a follower, or the backfill that does not.
-  const isFirst = ({ schedule }: Entry): boolean => firstUids.has(schedule.object.metadata.uid);
+  const isPredecessor = ({ schedule }: Entry): boolean => predecessorUids.has(schedule.object.metadata.uid);
   const { clear = [], doubtful = [] } = Object.groupBy(groups.values(), (group) =>
     outpacesSweep(group, input.settings) ||
-    group.some(isFirst) ||
+    group.some(isPredecessor) ||
     group.some((entry) => swept.has(namespaceOf(entry)) || needsCompletedRunScan(entry, input.now))
       ? 'doubtful'
       : 'clear',
@@ -183,7 +183,7 @@ export async function readLargeListSelectively(
   needed: NeededAndSwept,
 ): Promise<Observed> {
   const { type } = list;
-  const { firsts } = needed;
+  const { predecessors } = needed;
   const kind = input.kinds.find(({ run }) => typeId(run) === typeId(type));
   // Only a retention policy needs every run in memory. Other kinds filter their runs page by page below.
   const sweeps = kind?.retention ? needed.sweeps : () => false;
@@ -192,8 +192,9 @@ export async function readLargeListSelectively(
   const listing = listingOf(observed, type);
   const isUnread = (schedule: KubeObject): boolean => {
     const { namespace = '' } = schedule.metadata;
-    // Only the namespaces of selected schedules are deferred, and a member of a group or a first need not be selected.
-    if (groupIdOf(schedule) === undefined && !firsts.has(schedule)) return isDeferred(listing, namespace);
+    // Only the namespaces of selected schedules are deferred, and a member of a group or a predecessor need not be selected.
+    if (groupIdOf(schedule) === undefined && !predecessors.has(schedule))
+      return isDeferred(listing, namespace);
     return listing.state === 'read' && listing.scope?.namespaces.has(namespace) === false;
   };
   const swept = new Set([...namespacesOfKind(kind, observed)].filter(needed.sweeps));
@@ -201,6 +202,10 @@ export async function readLargeListSelectively(
     .map(({ object }) => object)
     .filter(({ metadata }) => swept.has(metadata.namespace ?? ''));
   const schedules = [...new Set([...(needed.schedules.get(kind) ?? []), ...inSweep])].filter(isUnread);
-  const recent = await withRecentRuns({ reader, input, kind, list, swept, firsts }, observed, schedules);
+  const recent = await withRecentRuns(
+    { reader, input, kind, list, swept, predecessors },
+    observed,
+    schedules,
+  );
   return withPartialRead(recent, type, { schedules });
 }

@@ -31,7 +31,7 @@ async function evaluateNarrowed(session: Session, narrow: Narrow): Promise<Evalu
   const { tick, focus } = evaluation;
   const kinds = session.kinds.filter((kind) => tick.kinds.includes(kind) || canJoinGroup(kind.resource));
   if (kinds.every((kind) => tick.kinds.includes(kind))) return evaluation;
-  const linked = decidedEntries(tick.reconciliation).filter(({ group, first }) => group ?? first);
+  const linked = decidedEntries(tick.reconciliation).filter(({ group, predecessor }) => group ?? predecessor);
   const mayWait = linked.some(({ schedule }) => !focus || schedule.object.metadata.name === focus);
   return mayWait ? evaluateForNamespace(narrowed, { ...options, kinds }) : evaluation;
 }

@@ -1,8 +1,8 @@
 import type { Decision } from '#core/kind/kind.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import type { FirstHold, NeededState } from './first.ts';
+import type { NeededState, PredecessorHold } from './predecessor.ts';
 
-/** The reason of a verdict whose slot waits for its first. */
+/** The reason of a verdict whose slot waits for its predecessor. */
 export const AWAITS_SUCCESS = 'AwaitsSuccess';
 
 const HELD = { code: 'held', reason: AWAITS_SUCCESS, target: '' } as const;
@@ -22,20 +22,20 @@ function neededText(label: string, slot: Instant, state: NeededState): string {
   return `the slot ${formatInstant(slot)} of ${label}, which ${NEEDED_STATE_TEXTS[state]}`;
 }
 
-export function heldBy(label: string, slot: Instant, state: NeededState): FirstHold {
+export function heldBy(label: string, slot: Instant, state: NeededState): PredecessorHold {
   return { ...HELD, what: `it waits for ${neededText(label, slot, state)}`, needed: { slot, state } };
 }
 
-export function heldForNextSlot(label: string, slot: Instant, state: NeededState): FirstHold {
+export function heldForNextSlot(label: string, slot: Instant, state: NeededState): PredecessorHold {
   const what = `its next slot takes over, and needs ${neededText(label, slot, state)}`;
   return { ...HELD, what, needed: { slot, state }, isOutdated: true };
 }
 
-export function heldByProblem(what: string): FirstHold {
+export function heldByProblem(what: string): PredecessorHold {
   return { ...HELD, what };
 }
 
-export function heldByUnread(label: string, reason: string): FirstHold {
+export function heldByUnread(label: string, reason: string): PredecessorHold {
   return {
     code: 'unreadable',
     target: '',
@@ -43,6 +43,6 @@ export function heldByUnread(label: string, reason: string): FirstHold {
   };
 }
 
-export function awaitsFirst(decision: Decision): boolean {
+export function awaitsPredecessor(decision: Decision): boolean {
   return decision.state === 'blocked' && decision.plan.blocked[0]?.reason === AWAITS_SUCCESS;
 }

@@ -3,20 +3,20 @@
 import type { Member, MemberLists } from '#core/group/members.ts';
 import { filterListing, listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
-import { type FirstName, firstNamedBy } from '#core/object/after.ts';
+import { type PredecessorName, predecessorNamedBy } from '#core/object/after.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 
-export type FoundFirst =
+export type FoundPredecessor =
   | ({ readonly state: 'found' } & Member)
   | { readonly state: 'missing' | 'turnedOff' }
   | { readonly state: 'unreadable'; readonly reason: string };
 
-const MISSING: FoundFirst = { state: 'missing' };
+const MISSING: FoundPredecessor = { state: 'missing' };
 
-/** Returns undefined unless the schedule names a first. */
-export function findFirst(follower: KubeObject, lists: MemberLists): FoundFirst | undefined {
-  const named = firstNamedBy(follower);
+/** Returns undefined unless the schedule names a predecessor. */
+export function findPredecessor(follower: KubeObject, lists: MemberLists): FoundPredecessor | undefined {
+  const named = predecessorNamedBy(follower);
   if (named === undefined) return undefined;
   const kind = lists.kinds.find(({ resource }) => resource.kind === named.kind);
   if (kind === undefined) return { state: 'turnedOff' };
@@ -26,8 +26,12 @@ export function findFirst(follower: KubeObject, lists: MemberLists): FoundFirst 
   return found.state === 'found' ? { ...found, kind } : found;
 }
 
-/** The other schedule of the namespace that a missing first resembles, as the annotation would name it. */
-export function nearestFirst(follower: KubeObject, named: FirstName, lists: MemberLists): string | undefined {
+/** The other schedule of the namespace that a missing predecessor resembles, as the annotation would name it. */
+export function nearestPredecessorName(
+  follower: KubeObject,
+  named: PredecessorName,
+  lists: MemberLists,
+): string | undefined {
   const kind = lists.kinds.find(({ resource }) => resource.kind === named.kind);
   if (kind === undefined) return undefined;
   const { namespace = '', name: own } = follower.metadata;
@@ -40,18 +44,18 @@ export function nearestFirst(follower: KubeObject, named: FirstName, lists: Memb
   return nearest && named.kind !== follower.kind ? `${kind.resource.singular}/${nearest}` : nearest;
 }
 
-/** The existing firsts of these schedules. */
-export function firstsOf(followers: readonly KubeObject[], lists: MemberLists): readonly Member[] {
-  return followers.map((one) => findFirst(one, lists)).filter((found) => found?.state === 'found');
+/** The existing predecessors of these schedules. */
+export function predecessorsOf(followers: readonly KubeObject[], lists: MemberLists): readonly Member[] {
+  return followers.map((one) => findPredecessor(one, lists)).filter((found) => found?.state === 'found');
 }
 
-/** The follower's first, that one's first, and so on. It ends before a schedule would repeat. */
+/** The follower's predecessor, that one's predecessor, and so on. It ends before a schedule would repeat. */
 function chainAbove(follower: KubeObject, lists: MemberLists): readonly KubeObject[] {
   const chain = new Set<KubeObject>();
-  let found = findFirst(follower, lists);
+  let found = findPredecessor(follower, lists);
   while (found?.state === 'found' && !chain.has(found.object)) {
     chain.add(found.object);
-    found = findFirst(found.object, lists);
+    found = findPredecessor(found.object, lists);
   }
   return [...chain];
 }
@@ -62,7 +66,7 @@ export function isInCycle(follower: KubeObject, lists: MemberLists): boolean {
 }
 
 /** Adds to the selected schedules those that they wait for, directly or through others. */
-export function withFirstsSelected(lists: MemberLists): Observed {
+export function selectPredecessors(lists: MemberLists): Observed {
   const { kinds, observed, listed = observed } = lists;
   const selected = kinds.flatMap(({ resource }) => objectsOf(observed, resource)).map(({ object }) => object);
   const wanted = new Set([...selected, ...selected.flatMap((one) => chainAbove(one, lists))]);

@@ -4,19 +4,19 @@ import type { ConcurrencyGroup } from '#core/group/group.ts';
 import type { Member } from '#core/group/members.ts';
 import { writerOf } from '#core/kind/writer.ts';
 import { objectsOf } from '#core/model/observed.ts';
-import { firstNamedBy } from '#core/object/after.ts';
+import { predecessorNamedBy } from '#core/object/after.ts';
 import { keyOf } from '#core/object/key.ts';
 import { lazy } from '#core/object/memoized.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { type Instant, later } from '#core/time/instant.ts';
-import { type FirstInput, openFirsts, scheduleReader } from './open-firsts.ts';
+import { openPredecessors, type PredecessorInput, scheduleReader } from './open-predecessors.ts';
 
 /**
  * Returns the schedules that wait for a schedule, directly or through others. Nearer ones come first.
  * @param group the concurrency group, if a run of the schedule has it
  */
-export type WaitingLookup = (first: ObjectKey, group?: ConcurrencyGroup) => readonly KubeObject[];
+export type WaitingLookup = (predecessor: ObjectKey, group?: ConcurrencyGroup) => readonly KubeObject[];
 
 function idOf({
   kind,
@@ -30,25 +30,25 @@ function idOf({
   return `${kind}/${namespace}/${name}`;
 }
 
-function followersByFirst({
+function followersByPredecessor({
   kinds,
   listed,
   observed,
-}: FirstInput): ReadonlyMap<string | undefined, Member[]> {
+}: PredecessorInput): ReadonlyMap<string | undefined, Member[]> {
   const all = kinds.flatMap((kind) =>
     objectsOf(listed ?? observed, kind.resource).map(({ object }) => ({ kind, object })),
   );
   return Map.groupBy(all, ({ object }) => {
-    const named = firstNamedBy(object);
+    const named = predecessorNamedBy(object);
     return named && idOf({ ...named, namespace: object.metadata.namespace });
   });
 }
 
-export function openWaiting(input: FirstInput): WaitingLookup {
+export function openWaiting(input: PredecessorInput): WaitingLookup {
   const { settings, now } = input;
-  const followers = lazy(() => followersByFirst(input));
+  const followers = lazy(() => followersByPredecessor(input));
   const readSchedule = scheduleReader(input);
-  const firstOf = openFirsts(input);
+  const predecessorOf = openPredecessors(input);
 
   /** The slot that a tick would start next: the latest due one, or else the coming one. */
   function openSlot(follower: Member): Instant | undefined {
@@ -59,10 +59,10 @@ export function openWaiting(input: FirstInput): WaitingLookup {
     return latestAtOrBefore(timing, now, schedule.anchor) ?? firstAfter(timing, now);
   }
 
-  /** @param upTo the first's slots after this time may still succeed as usual */
+  /** @param upTo the predecessor's slots after this time may still succeed as usual */
   function heldSlot(follower: Member, upTo: Instant): Instant | undefined {
     const slot = openSlot(follower);
-    const hold = slot && firstOf(follower.object)?.holdOf(slot);
+    const hold = slot && predecessorOf(follower.object)?.holdOf(slot);
     return hold && (hold.needed?.slot ?? upTo) <= upTo ? slot : undefined;
   }
 
@@ -74,10 +74,10 @@ export function openWaiting(input: FirstInput): WaitingLookup {
     return others.filter((member) => (openSlot(member) ?? Infinity) <= now).map(({ object }) => object);
   }
 
-  return (first, group) => {
+  return (predecessor, group) => {
     const waiting = [...dueMembers(group)];
     // The loop also visits the entries that it adds.
-    const held = new Map([first, ...waiting.map(keyOf)].map((key) => [idOf(key), now]));
+    const held = new Map([predecessor, ...waiting.map(keyOf)].map((key) => [idOf(key), now]));
     for (const [id, upTo] of held)
       for (const follower of followers().get(id) ?? []) {
         const ownId = idOf(keyOf(follower.object));

@@ -6,9 +6,9 @@ import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { type ChangeOwner, type ChangeSet, countChanges, deletedKeyIds } from './change-set.ts';
 import { checkContextOf, type SelfCheckContext, type SelfCheckInput } from './check-facts.ts';
-import { firstChecker } from './check-firsts.ts';
 import { checkGroups } from './check-groups.ts';
 import { checkOrderChanges } from './check-order.ts';
+import { predecessorChecker } from './check-predecessors.ts';
 import { checkRetention, checkSchedule } from './check-schedule.ts';
 
 /** Reports lanes that exceed the per-lane create budget. */
@@ -125,7 +125,7 @@ function findViolations(set: ChangeSet, input: SelfCheckInput): readonly SelfChe
   const facts = checkContextOf(input);
   const blame = ({ key }: ChangeOwner, problems: readonly string[]) =>
     problems.map((what) => problemOf(key, what));
-  const checkFirst = firstChecker(set, input, facts);
+  const checkFirst = predecessorChecker(set, input, facts);
   return [
     ...set.schedules.flatMap((one) => blame(one, checkSchedule(one, set.now, facts))),
     ...set.schedules.flatMap((one) => blame(one, checkFirst(one))),

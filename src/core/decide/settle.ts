@@ -1,4 +1,4 @@
-import type { First } from '#core/after/first.ts';
+import type { Predecessor } from '#core/after/predecessor.ts';
 import { eventChange } from '#core/change/event.ts';
 import { verdictOf } from '#core/change/verdict-of.ts';
 import type { ConcurrencyGroup } from '#core/group/group.ts';
@@ -31,7 +31,7 @@ export interface Entry {
   readonly decision: Decision;
   readonly group?: ConcurrencyGroup;
   /** The schedule whose success its slots wait for. */
-  readonly first?: First;
+  readonly predecessor?: Predecessor;
   /** The configuration leaves the schedule to another controller, so it cannot be adopted. */
   readonly isLeftToOthers?: boolean;
   /** The possible slot times, if they depend on a uid that is not assigned yet. */

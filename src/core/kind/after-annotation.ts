@@ -1,6 +1,6 @@
 /** Checks `minutehand.dev/after` on its own object. `#core/after` looks at the schedule that it names. */
 
-import { afterText, canWaitForFirst, firstNamedBy } from '#core/object/after.ts';
+import { afterText, canFollow, predecessorNamedBy } from '#core/object/after.ts';
 import { AFTER_ANNOTATION } from '#core/object/annotations.ts';
 import { handoverAdvice } from './handover.ts';
 import type { Finding, Opened, Schedule, ScheduleKind, Settings } from './kind.ts';
@@ -61,9 +61,9 @@ export function withAfterAnnotation(kind: ScheduleKind, opened: Opened, settings
   const { object, findings, timing } = schedule;
   const text = afterText(object);
   if (text === undefined) return opened;
-  if (!canWaitForFirst(object)) return misconfigured(schedule, unsupportedKind(schedule));
+  if (!canFollow(object)) return misconfigured(schedule, unsupportedKind(schedule));
   const writer = writerOf(kind, object, settings);
   if (writer.state === 'observed') return misconfigured(schedule, notHandedOver(kind, writer.actor));
-  if (firstNamedBy(object) !== undefined) return opened;
+  if (predecessorNamedBy(object) !== undefined) return opened;
   return { state: 'invalid', findings: [invalidName(text), ...findings], timing };
 }

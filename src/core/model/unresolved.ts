@@ -100,7 +100,7 @@ export function leavesOf(value: Json, path: FieldPath = [], label = ''): readonl
   return value.flatMap((item, index) => leavesOf(item, [...path, index], `${label}[${labels[index]}]`));
 }
 
-/** Whether a leaf's label names a calendar, a concurrency group or a first, directly or in a JSON patch. */
+/** Whether a leaf's label names a calendar, a concurrency group or a predecessor, directly or in a JSON patch. */
 export function isSchedulingAnnotation(label: string): boolean {
   return /minutehand\.dev(?:\/|~1)(?:cron|except|concurrency-group|after)\b/.test(label);
 }

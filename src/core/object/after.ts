@@ -2,14 +2,14 @@ import { AFTER_ANNOTATION } from './annotations.ts';
 import type { KubeObject } from './object.ts';
 
 /** The schedule that a follower waits for. It is in the follower's namespace. */
-export interface FirstName {
+export interface PredecessorName {
   readonly kind: 'CronJob' | 'Plan';
   readonly name: string;
 }
 
 const REFERENCE = /^(?:([Cc]ron[Jj]ob|[Pp]lan)\/)?([a-z0-9](?:[a-z0-9.-]{0,251}[a-z0-9])?)$/;
 
-export function canWaitForFirst({ kind }: KubeObject): boolean {
+export function canFollow({ kind }: KubeObject): boolean {
   return kind === 'CronJob';
 }
 
@@ -19,9 +19,9 @@ export function afterText({ metadata }: KubeObject): string | undefined {
 }
 
 /** A bare name is always a CronJob, so that a new Plan of that name changes nothing. */
-export function firstNamedBy(follower: KubeObject): FirstName | undefined {
+export function predecessorNamedBy(follower: KubeObject): PredecessorName | undefined {
   const text = afterText(follower);
-  if (text === undefined || !canWaitForFirst(follower)) return undefined;
+  if (text === undefined || !canFollow(follower)) return undefined;
   const [, kind, name] = REFERENCE.exec(text) ?? [];
   if (name === undefined) return undefined;
   return { kind: kind?.toLowerCase() === 'plan' ? 'Plan' : 'CronJob', name };

@@ -18,8 +18,8 @@ import {
   type RetentionExplanation,
   type TimingExplanation,
 } from './explanation.ts';
-import type { FirstExplanation } from './first-explanation.ts';
 import type { MissingRunReason } from './missing-run.ts';
+import type { PredecessorExplanation } from './predecessor-explanation.ts';
 import { recordedState } from './recorded-state.ts';
 
 function toDueSlot({ slot, code, lateSeconds, by, runs, wantedUntil }: DueSlot) {
@@ -98,7 +98,7 @@ function toPastSlot({ runs, absence, record, ...slot }: PreviousSlot) {
   });
 }
 
-function toFirst({ kind, name, slot, needed, problem }: FirstExplanation) {
+function toFirst({ kind, name, slot, needed, problem }: PredecessorExplanation) {
   return {
     kind,
     name,

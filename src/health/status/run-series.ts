@@ -63,7 +63,7 @@ export interface RunSeries {
   readonly createError?: string | undefined;
   /** Set if the missed slot waits for a create budget. */
   readonly deferral?: Deferral | undefined;
-  /** Set if its slots wait for a first or a concurrency group. Names the schedule that kept a slot from starting, if one did. */
+  /** Set if its slots wait for a predecessor or a concurrency group. Names the schedule that kept a slot from starting, if one did. */
   readonly lostTurn?: (slot: Instant) => string | undefined;
   /** Whether one run of another member proves that the slot never had a chance to start. */
   readonly hadNoTurn?: (slot: Instant) => boolean;

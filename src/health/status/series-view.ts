@@ -113,7 +113,7 @@ function byExclusion({ decision }: AnyEntry): NoRun | undefined {
   return { outcome: 'skipped', cause: verdictOf(decision).detail };
 }
 
-/** A follower is overdue from its first's success, which lies between two of its slots. */
+/** A follower is overdue from its predecessor's success, which lies between two of its slots. */
 function isOverdue({ previous }: RunSeries, slot: Instant, since: Instant | undefined): boolean {
   return since !== undefined && slot >= (previous(since) ?? since);
 }

@@ -12,7 +12,7 @@ import { IN_ROUTINE_STOP, withRoutineStops } from './routine-stops.ts';
 const MAX_CAUSES = 3;
 
 /**
- * `lost` is the missed slots, and those that were skipped behind a failed first or a stuck member of a group. `stuck` is the runs
+ * `lost` is the missed slots, and those that were skipped behind a failed predecessor or a stuck member of a group. `stuck` is the runs
  * that succeeded far too late.
  */
 export type WeekCounts = Record<SlotOutcome | 'lost' | 'stuck' | 'manual' | 'manualFailed', number>;

@@ -2,7 +2,7 @@ import type { FieldDiff } from '#core/change/field-diff.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Undeployed } from '#core/model/undeployed.ts';
 import type { Verdict } from '#core/model/verdict.ts';
-import type { FirstName } from '#core/object/after.ts';
+import type { PredecessorName } from '#core/object/after.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -51,9 +51,9 @@ export interface GroupChange {
 }
 
 /** The schedule that a follower waits for, on both sides. */
-export interface FirstChange {
-  readonly before?: FirstName;
-  readonly after?: FirstName;
+export interface PredecessorChange {
+  readonly before?: PredecessorName;
+  readonly after?: PredecessorName;
 }
 
 /** A schedule passes from its own controller to Minutehand, or back. */
@@ -95,7 +95,7 @@ export interface ScheduleDiff {
   /** Set only for the edit of a calendar. */
   readonly later?: LaterChange | undefined;
   readonly concurrencyGroup?: GroupChange | undefined;
-  readonly first?: FirstChange | undefined;
+  readonly first?: PredecessorChange | undefined;
   readonly handover?: HandoverChange | undefined;
   /** Set if one side could not be evaluated. No effects are reported then. */
   readonly unknown: 'unreadable' | 'unselected' | undefined;

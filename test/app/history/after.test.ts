@@ -59,10 +59,10 @@ test.each(SITUATIONS.filter(({ alerts }) => alerts))(
 
 test.each([
   ['one-alert-for-a-chain', 'RunFailed', '; CronJobs load and report wait for it'],
-  ['invalid-first', 'Invalid', '; CronJob load waits for it'],
+  ['invalid-predecessor', 'Invalid', '; CronJob load waits for it'],
   ['after-a-failed-backup', 'RunFailed', '; CronJob load waits for it'],
-  ['paused-first', 'SlotNotStarted', '; CronJob report waits for it'],
-  ['missing-first', 'Misconfigured', 'names CronJob extract, which was not found'],
+  ['paused-predecessor', 'SlotNotStarted', '; CronJob report waits for it'],
+  ['missing-predecessor', 'Misconfigured', 'names CronJob extract, which was not found'],
   ['cycle', 'Misconfigured', 'leads back here'],
   ['follower-not-handed-over', 'Misconfigured', 'has no effect, because the built-in CronJob controller'],
 ])('in the situation %s, the worst schedule is %s, and says "%s"', async (name, reason, text) => {
@@ -102,7 +102,7 @@ describe.each([false, true])('with lists that are too long to read: %s', (isLarg
   });
 });
 
-test('a first and its followers in different shards give one alert, which names the followers', async () => {
+test('a predecessor and its followers in different shards give one alert, which names the followers', async () => {
   const cluster = clusterOf([EXTRACT, LOAD, REPORT], { failing: [0] });
   for (const at of cluster.night(0))
     for (const index of [0, 1, 2]) await cluster.tickAt(at, '--shard', `${index}/3`);
@@ -124,7 +124,7 @@ test('a follower is overdue five minutes after its release, and not from its slo
   expect((await cluster.healthAt(clock(6, 6))).reason).toBe('SlotNotStarted');
 });
 
-test('a slot that has expired in the wait is overdue five minutes after the first succeeds', async () => {
+test('a slot that has expired in the wait is overdue five minutes after the predecessor succeeds', async () => {
   const cluster = clusterOf([EXTRACT, { ...LOAD, spec: { startingDeadlineSeconds: 600 } }], {
     minutes: { extract: 180 },
   });
@@ -154,9 +154,9 @@ test.each([
     ['firing extract'],
   ],
 ])(
-  'if the first %s, its follower alerts after six hours, and the next one stays silent',
-  async (_case, first, config, earlier) => {
-    const cluster = clusterOf([{ ...EXTRACT, ...first }, LOAD, REPORT], { failing: [0], config });
+  'if the predecessor %s, its follower alerts after six hours, and the next one stays silent',
+  async (_case, predecessor, config, earlier) => {
+    const cluster = clusterOf([{ ...EXTRACT, ...predecessor }, LOAD, REPORT], { failing: [0], config });
     await cluster.ticksAt([clock(3), clock(4), clock(9, 55)]);
     expect(cluster.alerts()).toEqual(earlier);
     await cluster.tickAt(clock(10, 5));
@@ -165,20 +165,20 @@ test.each([
   },
 );
 
-test('if the selector leaves out a first that nothing runs, its follower alerts after six hours', async () => {
+test('if the selector leaves out a predecessor that nothing runs, its follower alerts after six hours', async () => {
   const cluster = clusterOf([{ ...EXTRACT, hidden: true }, LOAD], { config: { selector: 'shown=yes' } });
   await cluster.ticksAt([clock(4), clock(10, 5)]);
   expect(cluster.alerts()).toEqual(['firing load']);
 });
 
-test('a muted schedule in the middle of a chain adds no alert to that of the failed first', async () => {
+test('a muted schedule in the middle of a chain adds no alert to that of the failed predecessor', async () => {
   const muted = { ...LOAD, annotations: { ...LOAD.annotations, mute: 'true' } };
   const cluster = clusterOf([EXTRACT, muted, REPORT], { failing: [0] });
   await cluster.ticksAt(cluster.night(0));
   expect(cluster.alerts()).toEqual(['firing extract']);
 });
 
-test("a first that always outlasts the follower's next slot makes the follower overdue", async () => {
+test("a predecessor that always outlasts the follower's next slot makes the follower overdue", async () => {
   const hourly = [EXTRACT, LOAD].map((one) => ({ ...one, cron: '0 * * * *' }));
   const cluster = clusterOf(hourly, { minutes: { extract: 70 } });
   for (const at of every(HOUR, clock(1), 8)) await cluster.ticksAt([at, at + 15 * MINUTE]);
@@ -189,7 +189,7 @@ test("a first that always outlasts the follower's next slot makes the follower o
   });
 });
 
-test('a follower whose creates are rejected stays overdue while its first runs again', async () => {
+test('a follower whose creates are rejected stays overdue while its predecessor runs again', async () => {
   const cluster = clusterOf([EXTRACT, LOAD], {
     rejects: ({ kind, metadata }) => kind === 'Job' && metadata.name.startsWith('load'),
   });
@@ -199,7 +199,7 @@ test('a follower whose creates are rejected stays overdue while its first runs a
   expect(history.slots).toMatchObject([{ outcome: 'missed', cause: expect.stringContaining('quota') }]);
 });
 
-test('a follower of a deleted first alerts in the next tick', async () => {
+test('a follower of a deleted predecessor alerts in the next tick', async () => {
   const cluster = clusterOf([EXTRACT, LOAD]);
   await cluster.ticksAt(cluster.night(0));
   cluster.store.remove(keyOf(memberObjects([EXTRACT])[0]));

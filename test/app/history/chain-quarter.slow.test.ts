@@ -48,7 +48,7 @@ function newCluster() {
 }
 
 test(
-  'a quarter of healthy chains and business days sends nothing, and every follower starts after its first',
+  'a quarter of healthy chains and business days sends nothing, and every follower starts after its predecessor',
   async () => {
     const { messages, playDay, turnsOf, datesOf, command } = newCluster();
     for (let day = 0; day < DAYS; day++) await playDay(day);
@@ -60,9 +60,11 @@ test(
     expect(datesOf('migrate')).toEqual(['01-07', '02-04', '03-04']);
     for (const { name, annotations } of SCHEDULES.filter((one) => one.annotations.after))
       for (const { from } of turnsOf(name)) {
-        const first = turnsOf(annotations.after.replace('plan/', '')).findLast((turn) => turn.from <= from);
-        expect(from - first.until, name).toBeGreaterThanOrEqual(0);
-        expect(from - first.until, name).toBeLessThanOrEqual(MINUTE);
+        const predecessor = turnsOf(annotations.after.replace('plan/', '')).findLast(
+          (turn) => turn.from <= from,
+        );
+        expect(from - predecessor.until, name).toBeGreaterThanOrEqual(0);
+        expect(from - predecessor.until, name).toBeLessThanOrEqual(MINUTE);
       }
     const { schedules } = JSON.parse((await command('status', '-o', 'json')).stdout);
     expect(schedules.map(({ reason }) => reason)).toEqual(SCHEDULES.map(() => 'Succeeded'));
@@ -71,7 +73,7 @@ test(
 );
 
 test(
-  'three failed nights send one alert, two reminders and one recovery, all about the first',
+  'three failed nights send one alert, two reminders and one recovery, all about the predecessor',
   async () => {
     const { messages, playDay, failing, datesOf } = newCluster();
     for (let day = 0; day < 4; day++) await playDay(day);

@@ -40,7 +40,7 @@ describe('explain', () => {
     ['succeeded', '10 04:00', { slot: timeOf('10 03:00'), state: 'succeeded' }],
     ['old-slot-is-not-caught-up', '10 04:00', { slot: timeOf('10 03:00'), state: 'succeeded' }],
     ['follower-is-earlier', '11 02:55', { slot: timeOf('10 03:00'), state: 'succeeded' }],
-    ['missing-first', '10 04:00', null],
+    ['missing-predecessor', '10 04:00', null],
   ])('in the situation %s, the slot %s needs %j', async (name, slot, needed) => {
     const { stdout } = await inSituation(name, 'explain cronjob/load -n shop -o json');
     const problem = needed ? null : expect.stringContaining('not found');
@@ -101,11 +101,11 @@ describe('validate', () => {
     ['0 3 * * *', '0 2,4 * * *', undefined, undefined],
     ['0 * * * *', '55 2 * * *', undefined, undefined],
   ])(
-    'a first at "%s" and a follower at "%s" with the deadline %s give the warning: %s',
-    async (first, cron, deadline, text) => {
+    'a predecessor at "%s" and a follower at "%s" with the deadline %s give the warning: %s',
+    async (predecessor, cron, deadline, text) => {
       const spec = deadline && { startingDeadlineSeconds: deadline };
       const problems = await problemsOf([
-        { ...EXTRACT, cron: first },
+        { ...EXTRACT, cron: predecessor },
         { ...LOAD, cron, spec },
       ]);
       expect(problems.map(({ what }) => what)).toEqual(text ? [expect.stringContaining(text)] : []);
@@ -115,7 +115,7 @@ describe('validate', () => {
   test.each([
     ['cycle', 'error InvalidField'],
     ['two-names', 'error InvalidField'],
-    ['missing-first', 'warning MissingReference'],
+    ['missing-predecessor', 'warning MissingReference'],
     ['follower-not-handed-over', 'warning InvalidField'],
   ])('the situation %s is a %s', async (name, expected) => {
     const [{ severity, code }] = await problemsOf(situation(name).schedules);
@@ -131,10 +131,10 @@ describe('diff', () => {
   test.each([
     ['renamed', [{ ...EXTRACT, name: 'export' }]],
     ['deleted', []],
-  ])('a %s first fails likely-mistake, and its chain loses all starts', async (_edit, firsts) => {
+  ])('a %s predecessor fails likely-mistake, and its chain loses all starts', async (_edit, predecessors) => {
     const { code, json } = await diff(
       [EXTRACT, LOAD, REPORT],
-      [...firsts, LOAD, REPORT],
+      [...predecessors, LOAD, REPORT],
       '--fail-on',
       'likely-mistake',
     );
@@ -147,7 +147,7 @@ describe('diff', () => {
     expect(code).toBe(3);
   });
 
-  test('renaming a first together with its link passes likely-mistake, and names both links', async () => {
+  test('renaming a predecessor together with its link passes likely-mistake, and names both links', async () => {
     const head = [
       { ...EXTRACT, name: 'export' },
       { ...LOAD, after: 'export' },
@@ -159,7 +159,7 @@ describe('diff', () => {
     expect(code).toBe(0);
   });
 
-  test('moving a first to just after its unchanged follower warns about the follower', async () => {
+  test('moving a predecessor to just after its unchanged follower warns about the follower', async () => {
     const { json } = await diff([EXTRACT, LOAD], [{ ...EXTRACT, cron: '0 5 * * *' }, LOAD]);
     const { broken } = json.schedules.find(({ name }) => name === 'load');
     expect(broken).toMatchObject([{ what: expect.stringContaining('runs 1 h after this CronJob') }]);
@@ -169,21 +169,21 @@ describe('diff', () => {
     ['CronJob', EXTRACT, 'extract'],
     ['Plan', { ...EXTRACT, plan: true }, 'plan/extract'],
   ])(
-    'without a status, a first that is a %s is assumed to have succeeded, so a resumed follower starts',
-    async (_kind, first, after) => {
+    'without a status, a predecessor that is a %s is assumed to have succeeded, so a resumed follower starts',
+    async (_kind, predecessor, after) => {
       const follower = { ...LOAD, after };
       const { json } = await diff(
-        [first, { ...follower, annotations: { suspend: 'true' } }],
-        [first, follower],
+        [predecessor, { ...follower, annotations: { suspend: 'true' } }],
+        [predecessor, follower],
       );
       expect(json.schedules).toMatchObject([{ name: 'load', merge: { firesNow: { cause: 'unsuspended' } } }]);
     },
   );
 
-  test('adding the annotation while the first has failed holds the due slot', async () => {
-    const [first, follower] = situation('failed').schedules;
-    const base = sketchedObjects([first, { ...follower, after: undefined }]);
-    const { json } = await runOnObjects(['diff'], sketchedObjects([first, follower]), { now, base });
+  test('adding the annotation while the predecessor has failed holds the due slot', async () => {
+    const [predecessor, follower] = situation('failed').schedules;
+    const base = sketchedObjects([predecessor, { ...follower, after: undefined }]);
+    const { json } = await runOnObjects(['diff'], sketchedObjects([predecessor, follower]), { now, base });
     const [{ merge, first: link }] = json.schedules;
     expect([Boolean(merge.holds), merge.noLongerFires]).toEqual([true, undefined]);
     expect(link).toEqual({ after: { kind: 'CronJob', name: 'extract' } });
@@ -202,10 +202,10 @@ describe('simulate', () => {
     ['a Plan', { ...EXTRACT, plan: true }, 'plan/extract'],
     ['not selected', { ...EXTRACT, hidden: true }, 'extract'],
   ])(
-    'if the first is %s and runs take 90 minutes, a chain waits 30 and 120 minutes a night',
-    async (_case, first, after) => {
+    'if the predecessor is %s and runs take 90 minutes, a chain waits 30 and 120 minutes a night',
+    async (_case, predecessor, after) => {
       const { load, report } = await simulate('--duration 90m -l shown=yes', [
-        first,
+        predecessor,
         { ...LOAD, after },
         REPORT,
       ]);
@@ -231,7 +231,7 @@ describe('simulate', () => {
       3,
     ],
   ])(
-    'if the first %s (%s), the follower has the expected number of runs',
+    'if the predecessor %s (%s), the follower has the expected number of runs',
     async (_case, flags, sketches, runs) => {
       expect((await simulate(flags, sketches)).load.runs).toBe(runs);
     },
@@ -255,7 +255,7 @@ test.each([
   ['failed', '--from 2027-03-10 --despite-exclusion', 3, []],
   ['failed', '--from 2027-03-10 --despite-running', 0, ['load']],
   ['after-a-failed-backup', '--from 2027-03-10', 3, []],
-  ['missing-first', '--from 2027-03-09', 3, []],
+  ['missing-predecessor', '--from 2027-03-09', 3, []],
   ['succeeded', '--from 2027-03-08 --to 2027-03-10', 0, ['load', 'load']],
 ])('in the situation %s, backfill %s exits with %i, and starts %j', async (name, flags, code, runs) => {
   const store = sketchedStore(situation(name));
@@ -264,7 +264,7 @@ test.each([
   expect(result.stderr.includes('cannot start, because')).toBe(code === 3);
 });
 
-test('run -n reads the CronJobs and Jobs of a follower and its first only in that namespace', async () => {
+test('run -n reads the CronJobs and Jobs of a follower and its predecessor only in that namespace', async () => {
   const store = sketchedStore(situation('failed'));
   const scopes: unknown[] = [];
   const list: typeof store.list = (type, options) => {

@@ -81,12 +81,12 @@ export function slotOutcomeText(outcome: DueSlot, explanation: Explanation): str
   return `${momentText(outcome.slot, explanation.timing.zone)}: ${word}${why === '' ? '' : joint + why}`;
 }
 
-/** A new run of the first helps only if none is coming. */
-function awaitedSuccessText({ rules: { after: first }, key, verdict }: Explanation): string {
-  if (first?.needed === undefined) return 'it fires once that is resolved';
-  const { kind, name, needed } = first;
+/** A new run of the predecessor helps only if none is coming. */
+function awaitedSuccessText({ rules: { after: predecessor }, key, verdict }: Explanation): string {
+  if (predecessor?.needed === undefined) return 'it fires once that is resolved';
+  const { kind, name, needed } = predecessor;
   if (needed.state === 'succeeded') return 'wait for its next slot';
-  const subject = first.slot === verdict.slot ? 'it' : 'its next slot';
+  const subject = predecessor.slot === verdict.slot ? 'it' : 'its next slot';
   const once = `${subject} fires once ${kind} ${escapeText(name)} succeeds`;
   if (needed.state === 'due' || needed.state === 'running') return once;
   const command = shell`minutehand run ${kind.toLowerCase()}/${name} -n ${key.namespace}`;

@@ -107,10 +107,10 @@ function groupFacts({ rules: { concurrencyGroup: group }, key, verdict }: Explan
   ];
 }
 
-function firstFacts({ rules: { after: first }, timing: { zone } }: Explanation): readonly Fact[] {
-  if (first === undefined) return [];
-  const { slot, needed, problem } = first;
-  const rule = { label: 'after', text: `a slot waits for a success of ${nameText(first)}` };
+function predecessorFacts({ rules: { after: predecessor }, timing: { zone } }: Explanation): readonly Fact[] {
+  if (predecessor === undefined) return [];
+  const { slot, needed, problem } = predecessor;
+  const rule = { label: 'after', text: `a slot waits for a success of ${nameText(predecessor)}` };
   if (problem !== undefined) return [rule, { label: '', text: escapeText(problem) }];
   if (slot === undefined || needed === undefined) return [rule];
   const state = `${shortMomentText(needed.slot, zone)}, which ${NEEDED_STATE_TEXTS[needed.state]}`;
@@ -138,7 +138,10 @@ export function ruleFacts(explanation: Explanation): readonly Fact[] {
   return [
     { label: 'deadline', text: deadlineText(rules), isSet: rules.deadlineSeconds !== undefined },
     { label: 'concurrency', text: concurrencyText(rules), isSet: rules.concurrency !== 'Allow' },
-    ...[...firstFacts(explanation), ...groupFacts(explanation)].map((fact) => ({ ...fact, isSet: true })),
+    ...[...predecessorFacts(explanation), ...groupFacts(explanation)].map((fact) => ({
+      ...fact,
+      isSet: true,
+    })),
     { label: 'suspension', text: SUSPENSION[rules.suspendedSlots], isSet: suspended },
     { label: backup ? 'BackupJobs' : 'history', text: historyText(rules), isSet: rules.history.length > 0 },
   ].filter(({ isSet }) => isSet || !backup);

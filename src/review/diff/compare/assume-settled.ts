@@ -92,18 +92,18 @@ function withSuccess(assumed: AssumedState): AssumedState {
 
 /**
  * Assumes that each base schedule ran its latest slot, or missed it if suspended. Keyed by `keyId`.
- * @param firsts the schedules that others wait for. Their runs are assumed to have succeeded.
+ * @param predecessors the schedules that others wait for. Their runs are assumed to have succeeded.
  */
 export function assumeLatestSlotsRan(
   { changeSet, entries }: Reconciliation,
   settings: Settings,
-  firsts: ReadonlySet<string> = new Set(),
+  predecessors: ReadonlySet<string> = new Set(),
 ): ReadonlyMap<string, AssumedState> {
   const found = new Map<string, AssumedState>();
   for (const changes of changeSet.schedules) {
     const id = keyId(changes.key);
     const assumed = assumedOf({ changes, entry: entries.get(id) }, settings, changeSet.now);
-    if (assumed !== undefined) found.set(id, firsts.has(id) ? withSuccess(assumed) : assumed);
+    if (assumed !== undefined) found.set(id, predecessors.has(id) ? withSuccess(assumed) : assumed);
   }
   return found;
 }

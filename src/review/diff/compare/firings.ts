@@ -1,4 +1,4 @@
-import type { First } from '#core/after/first.ts';
+import type { Predecessor } from '#core/after/predecessor.ts';
 import { timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { type AnyEntry, triggersOf } from '#core/forecast/entries.ts';
@@ -41,9 +41,9 @@ function shapeOf({ schedule, proved, decision }: Entry, { now }: Window): string
   return `${timing.resolved}\n${timing.zone.name}\n${dstRules}`;
 }
 
-/** Whether a follower never starts, because its chain has a cycle or a missing first. */
-function isCutOff(first: First | undefined): boolean {
-  return first !== undefined && (first.problem !== undefined || isCutOff(first.above()));
+/** Whether a follower never starts, because its chain has a cycle or a missing predecessor. */
+function isCutOff(predecessor: Predecessor | undefined): boolean {
+  return predecessor !== undefined && (predecessor.problem !== undefined || isCutOff(predecessor.above()));
 }
 
 /** Caches results, so that schedules with the same timing need only one search. */
@@ -61,7 +61,7 @@ export function firingsFinder(window: Window): FiringsFinder {
   return (side) => {
     const entry = side?.entry;
     if (entry === undefined || entry.schedule.suspended) return NONE;
-    if (entry.decision && isCutOff(entry.first)) return NONE;
+    if (entry.decision && isCutOff(entry.predecessor)) return NONE;
     const found = byEntry.get(entry) ?? find(entry);
     byEntry.set(entry, found);
     return found;

@@ -64,19 +64,19 @@ function overlapsInGroup({ sketches, runs }: Ledger, { name }: Start): boolean {
 }
 
 /**
- * 4. When a follower's slot starts, a run of its first has succeeded since the needed slot. That run is for that slot
+ * 4. When a follower's slot starts, a run of its predecessor has succeeded since the needed slot. That run is for that slot
  * or a later one, was started by hand since, or has been deleted.
  */
-function overtakesFirst(ledger: Ledger, { name, slot }: Start): boolean {
+function overtakesPredecessor(ledger: Ledger, { name, slot }: Start): boolean {
   const { clock, sketches } = ledger;
   const { after } = sketches.get(name);
   if (after === undefined || slot === undefined) return false;
-  const first = sketches.get(after.split('/')[1]);
+  const predecessor = sketches.get(after.split('/')[1]);
   const earliest = slot - 400 * 86_400;
   let needed = slot;
   // An excluded slot is needed too, because a skipped slot is no success.
-  while (needed > earliest && !matches(clock, first, needed)) needed -= clock.stepSeconds;
-  const successes = runsOf(ledger, first.name).filter(
+  while (needed > earliest && !matches(clock, predecessor, needed)) needed -= clock.stepSeconds;
+  const successes = runsOf(ledger, predecessor.name).filter(
     ({ ended }) => ended?.hasSucceeded && ended.at >= needed,
   );
   return !successes.some((run) => (run.slot ?? run.at) >= needed || !run.exists());
@@ -97,7 +97,7 @@ const START_RULES = {
   '1, a slot runs twice': repeatsSlot,
   '2, a late run starts in an exclusion': startsInExclusion,
   '3, members of a group overlap': overlapsInGroup,
-  '4, a follower overtakes its first': overtakesFirst,
+  '4, a follower overtakes its predecessor': overtakesPredecessor,
   '5, a late run starts without an owed slot': inventsSlot,
 };
 

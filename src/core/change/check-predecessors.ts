@@ -1,19 +1,19 @@
-import { openFirsts } from '#core/after/open-firsts.ts';
+import { openPredecessors } from '#core/after/open-predecessors.ts';
 import type { ChangeSet, ScheduleChanges } from './change-set.ts';
 import type { SelfCheckContext, SelfCheckInput } from './check-facts.ts';
 
-/** Returns a check that a tick starts no slot of a follower before its first has succeeded. Backfills are exempt. */
-export function firstChecker(
+/** Returns a check that a tick starts no slot of a follower before its predecessor has succeeded. Backfills are exempt. */
+export function predecessorChecker(
   { now }: ChangeSet,
   input: SelfCheckInput,
   { find }: SelfCheckContext,
 ): (schedule: ScheduleChanges) => readonly string[] {
-  const firstOf = openFirsts({ ...input, now });
+  const predecessorOf = openPredecessors({ ...input, now });
   return ({ key, uid, changes, backfill }) =>
     changes.flatMap((change) => {
       if (change.verb !== 'create' || backfill) return [];
       const follower = find(key, uid);
-      const hold = follower && firstOf(follower)?.holdOf(change.slot);
+      const hold = follower && predecessorOf(follower)?.holdOf(change.slot);
       return hold === undefined ? [] : [`a create although ${hold.what}`];
     });
 }

@@ -1,4 +1,4 @@
-/** Decides whether a follower's slot waits for its first. The follower only reads, so nothing is stored. */
+/** Decides whether a follower's slot waits for its predecessor. The follower only reads, so nothing is stored. */
 
 import { whyIncomplete } from '#core/group/group.ts';
 import type { Member, MemberLists } from '#core/group/members.ts';
@@ -9,17 +9,17 @@ import { readRuns } from '#core/kind/read-runs.ts';
 import { settingsFor } from '#core/kind/settings-for.ts';
 import { listingOf, objectsOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
-import { type FirstName, firstNamedBy } from '#core/object/after.ts';
+import { type PredecessorName, predecessorNamedBy } from '#core/object/after.ts';
 import { lazy, memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { indexRuns, type RunIndex } from '#core/run/run-index.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { First, FirstHold, FirstLookup, FirstRuns } from './first.ts';
-import { neededSlot, stateOf, successFrom, withSlots } from './first-runs.ts';
 import { heldBy, heldByProblem, heldByUnread, heldForNextSlot } from './hold.ts';
-import { type FoundFirst, findFirst, isInCycle, nearestFirst } from './links.ts';
+import { type FoundPredecessor, findPredecessor, isInCycle, nearestPredecessorName } from './links.ts';
+import type { Predecessor, PredecessorHold, PredecessorLookup, PredecessorRuns } from './predecessor.ts';
+import { neededSlot, stateOf, successFrom, withSlots } from './predecessor-runs.ts';
 
-export interface FirstInput extends MemberLists {
+export interface PredecessorInput extends MemberLists {
   readonly settings: Settings;
   readonly now: Instant;
   /** Prebuilt indexes of the runs, by type. */
@@ -28,7 +28,11 @@ export interface FirstInput extends MemberLists {
   readonly current?: (listed: KubeObject) => KubeObject;
 }
 
-function missingFirst({ kind, name }: FirstName, label: string, nearest: string | undefined): Finding {
+function missingPredecessor(
+  { kind, name }: PredecessorName,
+  label: string,
+  nearest: string | undefined,
+): Finding {
   const hint = kind === 'CronJob' ? `; for a Plan, write plan/${name}` : '';
   const finding = afterFinding('warning', {
     what: `names ${label}, which was not found in this namespace, so no run starts`,
@@ -59,12 +63,12 @@ function cycle(label: string): Finding {
 }
 
 /** Returns a function that opens each listed schedule once. */
-export function scheduleReader(input: FirstInput): (member: Member) => FirstRuns | undefined {
+export function scheduleReader(input: PredecessorInput): (member: Member) => PredecessorRuns | undefined {
   const { observed, settings, now, current } = input;
   const indexes = new Map(input.indexes);
-  const opened = new Map<KubeObject, FirstRuns | undefined>();
+  const opened = new Map<KubeObject, PredecessorRuns | undefined>();
 
-  function open({ kind, object: listed }: Member): FirstRuns | undefined {
+  function open({ kind, object: listed }: Member): PredecessorRuns | undefined {
     const object = current?.(listed) ?? listed;
     const result = openSchedule(kind, { object }, { settings, now, referents: referentsOf(observed) });
     if (result.state === 'invalid') return undefined;
@@ -81,75 +85,80 @@ export function scheduleReader(input: FirstInput): (member: Member) => FirstRuns
   return (member) => memoized(opened, member.object, () => open(member));
 }
 
-function whyUnread(found: FoundFirst, { observed }: FirstInput): string | undefined {
+function whyUnread(found: FoundPredecessor, { observed }: PredecessorInput): string | undefined {
   if (found.state === 'unreadable') return found.reason;
   if (found.state !== 'found') return undefined;
   return whyIncomplete(listingOf(observed, found.kind.run), found.object);
 }
 
-export function openFirsts(input: FirstInput): FirstLookup {
+export function openPredecessors(input: PredecessorInput): PredecessorLookup {
   const { settings, now } = input;
   const readSchedule = scheduleReader(input);
 
-  function open(follower: KubeObject, named: FirstName, found: FoundFirst): First {
+  function open(follower: KubeObject, named: PredecessorName, found: FoundPredecessor): Predecessor {
     const label = `${named.kind} ${named.name}`;
     const member = found.state === 'found' ? found : undefined;
-    const read = (): FirstRuns | undefined => member && readSchedule(member);
+    const read = (): PredecessorRuns | undefined => member && readSchedule(member);
     const problem = findProblem();
 
     function findProblem(): Finding | undefined {
-      if (found.state === 'missing') return missingFirst(named, label, nearestFirst(follower, named, input));
+      if (found.state === 'missing')
+        return missingPredecessor(named, label, nearestPredecessorName(follower, named, input));
       if (found.state === 'turnedOff') return kindTurnedOff(label);
       if (named.kind === follower.kind && named.name === follower.metadata.name) return selfReference();
       return isInCycle(follower, input) ? cycle(label) : undefined;
     }
 
     function needed(slot: Instant): Instant | undefined {
-      const first = read();
-      return first && neededSlot(first, slot);
+      const predecessor = read();
+      return predecessor && neededSlot(predecessor, slot);
     }
 
     function releasedAt(slot: Instant): Instant | undefined {
-      const first = read();
-      return first && successFrom(first, neededSlot(first, slot));
+      const predecessor = read();
+      return predecessor && successFrom(predecessor, neededSlot(predecessor, slot));
     }
 
     /**
-     * The first's slot that the follower's next slot needs, once its time has come. After a bad night, its success at
+     * The predecessor's slot that the follower's next slot needs, once its time has come. After a bad night, its success at
      * 03:11 would otherwise start a follower of 04:00 twice: for yesterday's slot, and at 04:00.
      */
-    function reachedForNext(first: FirstRuns, slot: Instant, next: Instant): Instant | undefined {
+    function reachedForNext(predecessor: PredecessorRuns, slot: Instant, next: Instant): Instant | undefined {
       if (now - slot <= settingsFor(settings, follower).graceSeconds) return undefined;
-      const coming = neededSlot(first, next);
-      return coming > neededSlot(first, slot) && coming <= now ? coming : undefined;
+      const coming = neededSlot(predecessor, next);
+      return coming > neededSlot(predecessor, slot) && coming <= now ? coming : undefined;
     }
 
-    function holdOf(slot: Instant, next?: Instant): FirstHold | undefined {
+    function holdOf(slot: Instant, next?: Instant): PredecessorHold | undefined {
       if (problem !== undefined) return heldByProblem(problem.what);
       const unread = whyUnread(found, input);
       if (unread !== undefined) return heldByUnread(label, unread);
-      const first = read();
-      if (first === undefined) return heldByProblem(`it waits for ${label}, which is invalid`);
-      return holdByRuns(first, slot, next);
+      const predecessor = read();
+      if (predecessor === undefined) return heldByProblem(`it waits for ${label}, which is invalid`);
+      return holdByRuns(predecessor, slot, next);
     }
 
-    function holdByRuns(first: FirstRuns, slot: Instant, next: Instant | undefined): FirstHold | undefined {
-      const reached = next && reachedForNext(first, slot, next);
-      if (reached !== undefined) return heldForNextSlot(label, reached, stateOf(first, reached));
-      const from = neededSlot(first, slot);
-      const state = stateOf(first, from);
+    function holdByRuns(
+      predecessor: PredecessorRuns,
+      slot: Instant,
+      next: Instant | undefined,
+    ): PredecessorHold | undefined {
+      const reached = next && reachedForNext(predecessor, slot, next);
+      if (reached !== undefined) return heldForNextSlot(label, reached, stateOf(predecessor, reached));
+      const from = neededSlot(predecessor, slot);
+      const state = stateOf(predecessor, from);
       return state === 'succeeded' ? undefined : heldBy(label, from, state);
     }
 
-    const above = (): First | undefined => member && firstOf(member.object);
+    const above = (): Predecessor | undefined => member && predecessorOf(member.object);
     return { ...named, label, member, problem, read, above, needed, releasedAt, holdOf };
   }
 
-  function firstOf(follower: KubeObject): First | undefined {
-    const named = firstNamedBy(follower);
-    const found = named && findFirst(follower, input);
+  function predecessorOf(follower: KubeObject): Predecessor | undefined {
+    const named = predecessorNamedBy(follower);
+    const found = named && findPredecessor(follower, input);
     return named && found && open(follower, named, found);
   }
 
-  return firstOf;
+  return predecessorOf;
 }
