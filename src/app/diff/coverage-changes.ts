@@ -110,7 +110,8 @@ function outcomesOf(
   after: Coverage,
 ): ReadonlyMap<string, ObjectOutcome> {
   if (merge === undefined) {
-    const kept = new Set([...head.input.objects.map(idOf), ...after.rows.map(({ key }) => keyId(key))]);
+    const rows = after.rows.flatMap((row) => [row, ...(row.declaredClaims ?? [])]);
+    const kept = new Set([...head.input.objects.map(idOf), ...rows.map(({ key }) => keyId(key))]);
     const gone = base.input.objects.filter((one) => sides.head.complete && !kept.has(idOf(one)));
     return new Map(gone.map((one) => [idOf(one), removalOf(one.object)]));
   }

@@ -7,7 +7,7 @@ import { allObjects, typeId } from '#core/model/observed.ts';
 import { toUnresolved } from '#core/model/unresolved.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { CLAIM } from '#core/object/resource.ts';
 import { textMember } from '#core/object/value-at.ts';
 import { placeOf } from './absent-sources.ts';
@@ -139,8 +139,18 @@ function rowReader(
     };
     return assessDataStore(evidence, gapOf, now);
   };
+  const claimRow = (data: DataStore, { object, placeOf }: SourcedObject): CoverageRow => {
+    const retainer = retainerOf(object, inventory);
+    return {
+      key: keyOf(object),
+      place: placeOf?.([]),
+      claims: [object.metadata.name],
+      retainedBy: retainer && keyOf(retainer),
+      ...assess(data, object, [object]),
+    };
+  };
   return (data) => {
-    const { owner, claims, isDatabase: _isDatabase, ...identity } = data;
+    const { owner, claims, declaredClaims: sources = [], isDatabase: _isDatabase, ...identity } = data;
     const worst = worstOf(
       owner && data.volume === undefined
         ? [assess(data, owner, claims)]
@@ -150,7 +160,8 @@ function rowReader(
     const [retainer, ...others] = claims.map((claim) => retainerOf(claim, inventory));
     const retainedBy = retainer && others.every(Boolean) ? keyOf(retainer) : undefined;
     const names = claims.map(({ metadata }) => metadata.name);
-    return worst ? [{ ...identity, claims: names, mounts, retainedBy, ...worst }] : [];
+    const declaredClaims = sources.map((source) => claimRow(data, source));
+    return worst ? [{ ...identity, claims: names, declaredClaims, mounts, retainedBy, ...worst }] : [];
   };
 }
 

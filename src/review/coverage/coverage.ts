@@ -46,6 +46,8 @@ export interface CoverageRow extends CoverageReason {
   readonly target?: string | undefined;
   readonly place?: Place | undefined;
   readonly claims: readonly string[];
+  /** A row for each claim of a StatefulSet or database that has a manifest of its own. */
+  readonly declaredClaims?: readonly CoverageRow[];
   /** Set if the object is not in the input: the IDs of the unrendered inputs that mention it. */
   readonly mentionedBy?: readonly string[] | undefined;
   /** Identifies each volume of a workload or chart that mounts the data. */

@@ -17,6 +17,8 @@ export interface DataStore {
   readonly isDatabase?: boolean;
   /** Never empty. It includes the claims that a controller has yet to create. */
   readonly claims: readonly KubeObject[];
+  /** The claims of a StatefulSet or database that have a manifest of their own. */
+  readonly declaredClaims?: readonly SourcedObject[];
   /** Set if the object is not in the input: the IDs of the unrendered inputs that mention it. */
   readonly mentionedBy?: readonly string[] | undefined;
 }
@@ -101,7 +103,12 @@ export function declaredDataStores(observed: Observed, kinds: readonly DatabaseK
     .map(
       ({ object, placeOf }): DataStore => ({ key: keyOf(object), place: placeOf?.([]), claims: [object] }),
     );
-  return [...single, ...groups];
+  const sourceOf = new Map(sources.map((source) => [source.object, source]));
+  const withDeclared = groups.map((one) => ({
+    ...one,
+    declaredClaims: one.claims.flatMap((claim) => sourceOf.get(claim) ?? []),
+  }));
+  return [...single, ...withDeclared];
 }
 
 /** Whether a backup operator created the claim as a cache, a temporary copy or a pod's work volume. */

@@ -34,7 +34,7 @@ export interface DeletedObject {
   readonly effect: (typeof DELETION_EFFECTS)[number];
   /** The head still declares the data. */
   readonly isDeclared?: boolean;
-  /** False in a race, for a RestoreJob that may not run, and for the storage of a chart that is not rendered. */
+  /** False in a race, under a condition, for a RestoreJob that may not run, and for the storage of a chart that is not rendered. */
   readonly isCertain: boolean;
   readonly message: string;
   readonly fix?: string | undefined;
@@ -97,6 +97,10 @@ export function removalOf(object: KubeObject): ObjectOutcome {
   };
   const deletion = { isCertain: true, why: 'it is removed', by: undefined };
   return { key, cluster: '', before, after: undefined, results: ['deleted'], deletion };
+}
+
+function isCertainDeletion({ deletion, condition }: ObjectOutcome): boolean {
+  return deletion?.isCertain === true && condition === undefined;
 }
 
 function deletionSentence(outcome: ObjectOutcome, subject: string, isCertain: boolean): string {
@@ -167,7 +171,7 @@ function deletedData(row: CoverageRow, sources: DeletionSources): DeletedObject 
   if (found === undefined) return undefined;
   const outcome = withPendingPrune(found);
   if (!takesData(outcome)) return undefined;
-  const isCertain = !isChart && outcome.deletion?.isCertain === true;
+  const isCertain = !isChart && isCertainDeletion(outcome);
   const sentence = deletionSentence(outcome, isChart ? "its chart's storage" : 'it', isCertain);
   const successor = successorOf(found, sources);
   // The contents of an unrendered chart have no place, but its release has one.
@@ -184,14 +188,26 @@ function deletedData(row: CoverageRow, sources: DeletionSources): DeletedObject 
 function resetSchedule(outcome: ObjectOutcome, sources: DeletionSources): DeletedObject | undefined {
   const { key, after, deletion } = outcome;
   if (!after || !deletion || !sources.isSchedule(key)) return undefined;
-  const { isCertain } = deletion;
+  const isCertain = isCertainDeletion(outcome);
   const sentence = deletionSentence(outcome, 'it', isCertain);
   const message = `${sentence}; its status and the runs that it owns are lost`;
   return { key, place: sources.placeOf(after), effect: 'resets-schedule', isCertain, message };
 }
 
+/**
+ * Git can declare the claim `data-db-0` to bind a certain disk. It is then pruned like any other claim, although the
+ * claims that the StatefulSet `db` creates outlive it.
+ */
+function deletedDataOfRow(row: CoverageRow, sources: DeletionSources): readonly DeletedObject[] {
+  const claims = (row.declaredClaims ?? []).flatMap((claim) => deletedData(claim, sources) ?? []);
+  // A database can have more instances than its row has claims.
+  const isComplete = row.key.kind === 'StatefulSet' && claims.length === row.claims.length;
+  const owner = isComplete && claims.length > 0 ? undefined : deletedData(row, sources);
+  return owner === undefined ? claims : [owner, ...claims];
+}
+
 export function deletedObjects(sources: DeletionSources): readonly DeletedObject[] {
-  const volumes = sources.rows.flatMap((row) => deletedData(row, sources) ?? []);
+  const volumes = sources.rows.flatMap((row) => deletedDataOfRow(row, sources));
   // A StatefulSet or a chart has one row for each of its volumes.
   const data = distinctBy(volumes, (one) => keyId(one.key));
   const schedules = [...sources.outcomes.values()].flatMap((one) => resetSchedule(one, sources) ?? []);
