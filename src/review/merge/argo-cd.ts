@@ -8,7 +8,7 @@ import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import { builtInResource } from '#core/object/built-in-resources.ts';
 import { keyText } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, objectAt } from '#core/object/value-at.ts';
 import { matchesGlob } from '#core/text/name-glob.ts';
 import { changedChildren, fieldOf, hasSameContent, itemsOf, type Sides } from './inventory.ts';
 import {
@@ -21,6 +21,7 @@ import {
   setting,
   when,
 } from './rule.ts';
+import { isContents } from './unrendered.ts';
 
 const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 const HOOKS = [mark('argocd.argoproj.io/hook', /^(?!Skip$).+/), mark('helm.sh/hook', /^(?!crd-install$).+/)];
@@ -57,13 +58,31 @@ function automates(application: Manifest, action: string): boolean {
   return isAutomated(application) && fieldOf(application, `spec.syncPolicy.automated.${action}`) === true;
 }
 
+const RESOURCES_FINALIZER = 'resources-finalizer.argocd.argoproj.io';
+/** From `isPropagationPolicyFinalizer` in pkg/apis/application/v1alpha1/types.go. Any other spelling deletes nothing. */
+const RESOURCES_FINALIZERS = ['', '/foreground', '/background'].map((policy) => RESOURCES_FINALIZER + policy);
+
+function resourcesFinalizersAt(object: Manifest, path: string): readonly string[] {
+  const finalizers = itemsOf(object, path).map(String);
+  return finalizers.filter((one) => RESOURCES_FINALIZERS.includes(one));
+}
+
+function preservesResources(applicationSet: Manifest): boolean {
+  return fieldOf(applicationSet, 'spec.syncPolicy.preserveResourcesOnDeletion') === true;
+}
+
+/** `argocd app delete` adds the finalizer before it deletes the Application. */
+export function withResourcesFinalizer(application: Manifest): Manifest {
+  const metadata = { ...objectAt(application.value, 'metadata'), finalizers: [RESOURCES_FINALIZER] };
+  return { ...application, value: { ...application.value, metadata } };
+}
+
 /** An ApplicationSet adds the finalizer to Applications that have none, unless it preserves their resources. */
 function cascades(application: Manifest): boolean {
   const finalizers = itemsOf(application, 'metadata.finalizers').map(String);
   const { parent } = application;
-  if (finalizers.length === 0 && parent?.key.kind === 'ApplicationSet')
-    return fieldOf(parent, 'spec.syncPolicy.preserveResourcesOnDeletion') !== true;
-  return finalizers.some((one) => one.startsWith('resources-finalizer.argocd.argoproj.io'));
+  if (finalizers.length === 0 && parent?.key.kind === 'ApplicationSet') return !preservesResources(parent);
+  return finalizers.some((one) => RESOURCES_FINALIZERS.includes(one));
 }
 
 /** A rule without a group is for the core group. Any other field that it omits matches everything. */
@@ -228,8 +247,24 @@ const continuesAfterRejection: Controller['continuesAfterRejection'] = (object, 
   return !options.some((one) => one.includes('PruneLast=true'));
 };
 
-function preserve({ key }: Manifest): string {
-  return `set syncPolicy.preserveResourcesOnDeletion: true on ${keyText(key)}`;
+/** `preserveResourcesOnDeletion` only stops an ApplicationSet from adding the finalizer. One in its template stays. */
+function preserve(applicationSet: Manifest): readonly string[] {
+  const name = keyText(applicationSet.key);
+  const finalizers = resourcesFinalizersAt(applicationSet, 'spec.template.metadata.finalizers');
+  const removals = finalizers.map((one) => `remove the finalizer ${one} from the template of ${name}`);
+  if (preservesResources(applicationSet)) return removals;
+  return [...removals, `set syncPolicy.preserveResourcesOnDeletion: true on ${name}`];
+}
+
+/** The steps that keep an object when its Application is deleted. */
+function keepOnDeletion(application: Manifest, { key }: Manifest): readonly string[] {
+  const { parent } = application;
+  if (parent?.key.kind === 'ApplicationSet') return preserve(parent);
+  const finalizers = resourcesFinalizersAt(application, 'metadata.finalizers');
+  if (finalizers.length > 0)
+    return finalizers.map((one) => `remove the finalizer ${one} from ${keyText(application.key)}`);
+  const subject = isContents(key) ? "the chart's claims" : keyText(key);
+  return [`annotate ${subject} with ${SYNC_OPTIONS}: Delete=false`];
 }
 
 export const APPLICATION: Controller = {
@@ -280,11 +315,7 @@ export const APPLICATION: Controller = {
       : undefined,
   protection: (owner, object, step) => {
     if (step === 'prune') return `annotate ${keyText(object.key)} with ${SYNC_OPTIONS}: Prune=false`;
-    const { parent } = owner;
-    const isGenerated = parent?.key.kind === 'ApplicationSet';
-    if (isGenerated && fieldOf(parent, 'spec.template.metadata.finalizers') === undefined)
-      return preserve(parent);
-    return `remove the resources finalizer from ${keyText(owner.key)}`;
+    return keepOnDeletion(owner, object);
   },
 };
 

@@ -1,6 +1,7 @@
 import type { Manifest } from '#core/model/manifest.ts';
 import type { Undeployed } from '#core/model/undeployed.ts';
 import { keyText } from '#core/object/key.ts';
+import { withResourcesFinalizer } from './argo-cd.ts';
 import { controllerOf, exceptionOnMerge, exceptionTo, type InterimFinder, waitsFor } from './controllers.ts';
 import { changedChildren, hasSameContent, isSameObject, perObject, type Sides } from './inventory.ts';
 import type { Controller } from './rule.ts';
@@ -119,9 +120,9 @@ export function fateFinder(input: DeletionInput): (old: Manifest) => Fate {
 
   /** The owner is deleted, or deletes all of its objects. */
   function withOwner(old: Manifest, owner: Manifest, deletion: Deletion): Fate {
-    // It is not known how the outermost Application is deleted, so assume that its objects go with it.
+    // It is not known how the outermost Application is deleted, so assume that it gets the finalizer.
     const isAssumed = deletion.by === undefined && owner.key.kind === 'Application' && !head.get(old);
-    const kept = isAssumed ? undefined : exceptionTo('delete', owner, old, input);
+    const kept = exceptionTo('delete', isAssumed ? withResourcesFinalizer(owner) : owner, old, input);
     if (kept) return { kept };
     const isRoot = !deletion.protections?.length || !head.get(owner);
     const protections = isRoot ? protectionsOf(owner, old, 'delete') : deletion.protections;

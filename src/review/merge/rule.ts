@@ -69,7 +69,11 @@ export interface Controller {
   /** The namespace that it creates if that is missing. */
   readonly createsNamespace?: (owner: Manifest) => string | undefined;
   /** How an earlier change can keep it from taking this step. */
-  readonly protection: (owner: Manifest, object: Manifest, step: 'prune' | 'delete') => string;
+  readonly protection: (
+    owner: Manifest,
+    object: Manifest,
+    step: 'prune' | 'delete',
+  ) => string | readonly string[];
 }
 
 /** A field of the owner's spec has this value. */

@@ -230,7 +230,7 @@ test('the advice for a renamed Application with its own Namespace makes the rena
     {
       message: expect.stringContaining('and created again'),
       fix: expect.stringContaining(
-        'to remove the resources finalizer from Application flux-system/app, and merge',
+        `to remove the finalizer ${FINALIZER} from Application flux-system/app, and merge`,
       ),
     },
   ]);
