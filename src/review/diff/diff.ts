@@ -16,7 +16,7 @@ import type { ObjectResult } from '#review/diff/compare/object-results.ts';
 import type { PeakChange } from '#review/diff/compare/peaks.ts';
 import type { UnresolvedChange } from '#review/diff/compare/unresolved-changes.ts';
 
-/** `affected`: the schedule is unchanged, but a changed referent alters its behaviour. */
+/** `affected`: the schedule is unchanged, but a changed referent or predecessor alters its behaviour. */
 export const OBJECT_CHANGES = ['added', 'removed', 'changed', 'affected'] as const;
 export type ObjectChange = (typeof OBJECT_CHANGES)[number];
 
@@ -56,6 +56,16 @@ export interface PredecessorChange {
   readonly after?: PredecessorName;
 }
 
+/** The next slot of a follower that its predecessors release, on both sides. */
+export interface FollowerStarts {
+  /** Such as `CronJob extract`. Undefined if it waits for nothing in the head. */
+  readonly predecessor: string | undefined;
+  /** In the head, its chain has a cycle or a missing predecessor. */
+  readonly isCutOff: boolean;
+  readonly before: Instant | undefined;
+  readonly after: Instant | undefined;
+}
+
 /** A schedule passes from its own controller to Minutehand, or back. */
 export interface HandoverChange {
   readonly direction: 'over' | 'back';
@@ -92,8 +102,9 @@ export interface ScheduleDiff {
   readonly condition?: string;
   /** The API server rejects the edit, so the schedule goes on as it is. */
   readonly isRejected?: boolean;
-  /** Set only for the edit of a calendar. */
+  /** Set only for the edit of a calendar, or of a predecessor. */
   readonly later?: LaterChange | undefined;
+  readonly follower?: FollowerStarts | undefined;
   readonly concurrencyGroup?: GroupChange | undefined;
   readonly first?: PredecessorChange | undefined;
   readonly handover?: HandoverChange | undefined;

@@ -12,6 +12,7 @@ import { type ComparedKind, compareSchedule, type DiffContext } from './compare-
 import { declaredEdit, type ValueEquivalence } from './declared-fields.ts';
 import { dayChanges } from './firing-changes.ts';
 import { firingsFinder, type Window } from './firings.ts';
+import { followerFinder } from './follower-starts.ts';
 import { type ComparedSide, indexDiffSide, type Lookup, problemChanges } from './lookup.ts';
 import type { DiffedSchedule } from './merge-effects.ts';
 import { type PeakChange, peakChanges } from './peaks.ts';
@@ -144,12 +145,14 @@ function unattributedProblems({ before, after }: DiffContext): readonly Diagnost
 function compareTarget(sides: TargetSides, input: CompareInput) {
   const { window, sameMeaning, hidesVersionBumps } = input;
   const { base, head, target } = sides;
+  const followerOf = followerFinder(window.now);
   const context: DiffContext = {
     ...input,
     outcomes: sides.merge?.outcomes,
     before: indexDiffSide(base),
     after: indexDiffSide(head),
-    firingsOf: firingsFinder(window),
+    firingsOf: firingsFinder(window, followerOf),
+    followerOf,
     rules: { mask: newMask(), sameMeaning },
   };
   const listed = <T extends ScheduleDiff | ReferentDiff>(all: readonly T[]): T[] =>

@@ -1,12 +1,13 @@
-import type { Predecessor } from '#core/after/predecessor.ts';
 import { timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { type AnyEntry, triggersOf } from '#core/forecast/entries.ts';
 import { mergedSlots } from '#core/forecast/triggers.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { SlotRange } from '#core/slot/range.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { linesOf, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import type { FollowerFinder } from './follower-starts.ts';
 import type { DiffedSchedule } from './merge-effects.ts';
 
 /**
@@ -41,13 +42,8 @@ function shapeOf({ schedule, proved, decision }: Entry, { now }: Window): string
   return `${timing.resolved}\n${timing.zone.name}\n${dstRules}`;
 }
 
-/** Whether a follower never starts, because its chain has a cycle or a missing predecessor. */
-function isCutOff(predecessor: Predecessor | undefined): boolean {
-  return predecessor !== undefined && (predecessor.problem !== undefined || isCutOff(predecessor.above()));
-}
-
 /** Caches results, so that schedules with the same timing need only one search. */
-export function firingsFinder(window: Window): FiringsFinder {
+export function firingsFinder(window: Window, followerOf: FollowerFinder): FiringsFinder {
   const byShape = new Map<string, readonly Firing[]>();
   const byEntry = new WeakMap<AnyEntry, readonly Firing[]>();
   const find = (entry: AnyEntry): readonly Firing[] => {
@@ -61,10 +57,11 @@ export function firingsFinder(window: Window): FiringsFinder {
   return (side) => {
     const entry = side?.entry;
     if (entry === undefined || entry.schedule.suspended) return NONE;
-    if (entry.decision && isCutOff(entry.predecessor)) return NONE;
-    const found = byEntry.get(entry) ?? find(entry);
-    byEntry.set(entry, found);
-    return found;
+    return memoized(byEntry, entry, () => {
+      const follower = followerOf(entry);
+      const found = find(entry);
+      return follower === undefined ? found : found.filter(({ slot }) => follower.isReleased(slot));
+    });
   };
 }
 

@@ -27,7 +27,7 @@ function seemsCovered(own: Timing, other: Timing, from: Instant, to: Instant): b
 }
 
 /** The first slot that `other` lacks. After the first day, it passes a day at once if no excluded range begins or ends there. */
-function firstOnlyIn(own: Timing, other: Timing, after: Instant): Instant | undefined {
+export function firstOnlyIn(own: Timing, other: Timing, after: Instant): Instant | undefined {
   const edges = [...rangeEdges(own), ...rangeEdges(other)];
   const end = Math.min(Math.max(after, ...edges) + YEAR, after + MAX_REACH);
   let at = after;

@@ -8,9 +8,10 @@ export function nextBeyond({
   after,
   firings,
   unknown,
+  follower,
 }: ScheduleDiff): Readonly<Record<'before' | 'after', Instant | undefined>> | undefined {
   if (unknown !== undefined || firings.after > 0) return undefined;
-  const old = firings.before > 0 ? undefined : nextSlotOfVerdict(before);
-  const fresh = nextSlotOfVerdict(after);
-  return old === fresh ? undefined : { before: old, after: fresh };
+  const next = follower ?? { before: nextSlotOfVerdict(before), after: nextSlotOfVerdict(after) };
+  const old = firings.before > 0 ? undefined : next.before;
+  return old === next.after ? undefined : { before: old, after: next.after };
 }

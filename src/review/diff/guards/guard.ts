@@ -6,6 +6,7 @@ import { distinctBy } from '#core/object/distinct.ts';
 import { compareKeys, keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { isLoss } from '#review/coverage/changes.ts';
+import type { DeletedObject } from '#review/diff/compare/deleted-objects.ts';
 import type { UnresolvedChange } from '#review/diff/compare/unresolved-changes.ts';
 import {
   type Accepted,
@@ -39,14 +40,19 @@ function isBrokenLink(problem: Diagnostic): boolean {
   return isError(problem) && problem.path?.[2] === AFTER_ANNOTATION;
 }
 
+/** A missing predecessor has its own warning, and may be in a chart that was not rendered. */
+function isHeldForGood({ follower }: ScheduleDiff): boolean {
+  return follower?.before !== undefined && follower.after === undefined && !follower.isCutOff;
+}
+
 /** Whether the schedule had future firings and now has none, or none after the window. */
 export function stopsFiring(one: ScheduleDiff): boolean {
   const { firings, runsBefore, runsAfter, before, after, unknown } = one;
   if (unknown !== undefined || one.isRejected || !fires(firings.before, runsBefore, before)) return false;
   // A last date and a pending deletion count now, because no later commit will show them.
   if (one.later?.isEnd || one.undeployed?.reason === 'awaits-prune') return true;
-  // A follower in a cycle still has a next slot, which it would wait for.
-  if (firings.after === 0 && one.broken.some(isBrokenLink)) return true;
+  // A follower in a cycle or behind a paused predecessor still has a next slot, which it would wait for.
+  if (firings.after === 0 && (one.broken.some(isBrokenLink) || isHeldForGood(one))) return true;
   return !fires(firings.after, runsAfter, after);
 }
 
@@ -128,6 +134,12 @@ function matchesOf(guard: Guard, diff: Diff): readonly Match[] {
   if (guard.name !== 'peak') return MATCHES[guard.name](guard.sparesNew ? withoutHarmless(diff) : diff);
   const [peak] = diff.peaks;
   return (peak?.after?.starts ?? 0) > Math.max(guard.above, peak?.before?.starts ?? 0) ? [{}] : [];
+}
+
+/** The deleted or overwritten data that a guard matches. */
+export function matchingDeletions(guard: Guard, diff: Diff): readonly DeletedObject[] {
+  const matches = new Set(matchesOf(guard, diff));
+  return (diff.deletions ?? []).filter((one) => matches.has(one));
 }
 
 export function isAcknowledged(

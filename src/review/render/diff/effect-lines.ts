@@ -253,6 +253,12 @@ function firstLines({ first }: ScheduleDiff): readonly EffectLine[] {
   return [{ label: 'after', text: listed([...ended, ...begun]) }];
 }
 
+/** Says why a follower that was not edited gains or loses firings. */
+function followerLines({ change, follower, broken }: ScheduleDiff): readonly EffectLine[] {
+  if (change !== 'affected' || follower?.predecessor === undefined || broken.length > 0) return [];
+  return [{ label: 'after', text: `follows ${escapeText(follower.predecessor)}` }];
+}
+
 /** Reports a change in the number of runs per firing. */
 function startLines({ runsBefore, runsAfter, firings }: ScheduleDiff): readonly EffectLine[] {
   if (runsBefore === runsAfter || firings.before === 0 || firings.after === 0) return [];
@@ -373,6 +379,7 @@ export function effectLines(one: ScheduleDiff): readonly EffectLine[] {
     ...laterLines(one),
     ...groupLines(one),
     ...firstLines(one),
+    ...followerLines(one),
     ...clockLines(one),
     ...(one.acknowledged.length === 0
       ? []
