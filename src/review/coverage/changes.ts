@@ -236,6 +236,13 @@ const CHANGE_TEXTS: Readonly<Record<CoverageChange['change'], string>> = {
   'left-behind': 'a workload moves to it without its CronJob',
 };
 
-export function coverageSentence({ change, message }: CoverageChange): string {
-  return `${CHANGE_TEXTS[change]}: ${message}`;
+/** Whether new data, or data that loses a backup, may have a backup that the manifests do not prove. */
+export function mayBeProtected(one: CoverageChange): boolean {
+  if (one.state !== 'unknown') return false;
+  return one.change === 'new' || (one.change === 'lost' && strength(one) > 1);
+}
+
+export function coverageSentence(one: CoverageChange): string {
+  const doubtful = one.change === 'new' ? 'it may not be protected' : 'it may lose its last backup';
+  return `${mayBeProtected(one) ? doubtful : CHANGE_TEXTS[one.change]}: ${one.message}`;
 }

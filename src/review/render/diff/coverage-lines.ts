@@ -1,7 +1,7 @@
 import { BACKUP_ANNOTATION } from '#core/object/annotations.ts';
 import { listed, plural } from '#core/text/plural.ts';
 import { maskedText } from '#render/text/masked-text.ts';
-import { type CoverageChange, coverageSentence } from '#review/coverage/changes.ts';
+import { type CoverageChange, coverageSentence, mayBeProtected } from '#review/coverage/changes.ts';
 import type { CoverageRow } from '#review/coverage/coverage.ts';
 import type { DeletedObject } from '#review/diff/compare/deleted-objects.ts';
 import type { Diff } from '#review/diff/diff.ts';
@@ -44,6 +44,37 @@ export const DATA_FINDINGS = {
   new: ['New data', 'new volume or database is not protected', 'new volumes or databases are not protected'],
 } as const satisfies Record<Finding, readonly [label: string, one: string, many: string]>;
 
+/** The same for the findings that are not certain, such as a deletion that depends on which controller is faster. */
+const POSSIBLE_FINDINGS: Partial<Record<Finding, readonly [label: string, one: string, many: string]>> = {
+  'loses-data': [
+    'Possible data loss',
+    'volume or database may lose its data',
+    'volumes or databases may lose their data',
+  ],
+  'deletes-data': [
+    'Possibly deleted',
+    'volume or database may be deleted',
+    'volumes or databases may be deleted',
+  ],
+  'overwrites-data': ['Possibly overwritten', 'restore may overwrite data', 'restores may overwrite data'],
+  lost: [
+    'Possibly unprotected',
+    'volume or database may lose its backup',
+    'volumes or databases may lose their backup',
+  ],
+  'releases-volume': ['Retained volume', 'volume may be released', 'volumes may be released'],
+  'resets-schedule': ['Possibly re-created', 'schedule may be re-created', 'schedules may be re-created'],
+  new: [
+    'New data',
+    'new volume or database may not be protected',
+    'new volumes or databases may not be protected',
+  ],
+};
+
+function wordsOf(finding: Finding, isCertain: boolean): readonly [label: string, one: string, many: string] {
+  return (isCertain ? undefined : POSSIBLE_FINDINGS[finding]) ?? DATA_FINDINGS[finding];
+}
+
 const ORDER = Object.keys(DATA_FINDINGS) as readonly Finding[];
 
 interface CoverageLine {
@@ -57,21 +88,26 @@ interface CoverageLine {
 }
 
 export function coverageHeadline({ coverage = [], deletions = [] }: Diff): readonly string[] {
-  const all = [...deletions.map(({ effect }) => effect), ...coverage.map(({ change }) => change)];
-  return ORDER.flatMap((finding) => {
-    const [, one, many] = DATA_FINDINGS[finding];
-    const { length } = all.filter((other) => other === finding);
+  const all = [
+    ...deletions.map(({ effect, isCertain }) => wordsOf(effect, isCertain)),
+    ...coverage.map((one) => wordsOf(one.change, !mayBeProtected(one))),
+  ];
+  const ordered = new Set(ORDER.flatMap((finding) => [wordsOf(finding, true), wordsOf(finding, false)]));
+  return [...ordered].flatMap((words) => {
+    const [, one, many] = words;
+    const { length } = all.filter((other) => other === words);
     return length > 0 ? `${plural(length, one, many)}.` : [];
   });
 }
 
 function lineOf(
   finding: Finding,
+  isCertain: boolean,
   one: Pick<CoverageRow, 'key' | 'volume' | 'target' | 'place'>,
   text: string,
 ): CoverageLine {
   return {
-    label: DATA_FINDINGS[finding][0],
+    label: wordsOf(finding, isCertain)[0],
     isSerious: ORDER.indexOf(finding) < ORDER.indexOf('releases-volume'),
     name: maskedText(coverageRowName(one) + (one.target === undefined ? '' : ` in ${one.target}`)),
     ...(one.place && { place: maskedText(`${one.place.file}:${one.place.line}`) }),
@@ -96,13 +132,23 @@ function linesOfCause(changes: readonly CoverageChange[]): readonly CoverageLine
     ? `. The same cause affects ${others.length} more: ${listed(others, MAX_NAMED)}`
     : '';
   return (isGrouped ? changes.slice(0, 1) : changes).map((one) =>
-    lineOf(one.change, one, coverageSentence(one) + more + (one.reason === 'NoBackup' ? REMEDY : '')),
+    lineOf(
+      one.change,
+      !mayBeProtected(one),
+      one,
+      coverageSentence(one) + more + (one.reason === 'NoBackup' ? REMEDY : ''),
+    ),
   );
 }
 
 function deletionLine(one: DeletedObject): CoverageLine {
   const goal = one.effect === 'releases-volume' ? 'To use it again' : 'To keep the data';
-  return lineOf(one.effect, one, one.fix ? `${one.message}. ${goal}, ${one.fix}.` : one.message);
+  return lineOf(
+    one.effect,
+    one.isCertain,
+    one,
+    one.fix ? `${one.message}. ${goal}, ${one.fix}.` : one.message,
+  );
 }
 
 export function coverageLines(

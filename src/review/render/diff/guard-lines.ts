@@ -6,6 +6,7 @@ import { objectText } from '#render/text/object-text.ts';
 import { isLoss } from '#review/coverage/changes.ts';
 import type { Accepted, Diff, GuardName, Tripped } from '#review/diff/diff.ts';
 import { ACKNOWLEDGE_TRAILER } from '#review/diff/guards/acknowledgement.ts';
+import { matchingDeletions } from '#review/diff/guards/guard.ts';
 import { coverageHeadline, DATA_FINDINGS } from './coverage-lines.ts';
 
 /** What each guard found, after a count of one and of several. */
@@ -36,11 +37,15 @@ const withoutStop = (sentence: string): string => sentence.replace(/\.$/, '');
 function findingTexts({ guard, schedules, findings }: Tripped, diff: Diff): readonly string[] {
   if (guard.name === 'peak')
     return [`${plural(diff.peaks[0]?.after?.starts ?? 0, 'run starts', 'runs start')} in one minute`];
+  const ids = new Set(schedules.map(keyId));
+  if (guard.name === 'loses-data' || guard.name === 'deletes-data' || guard.name === 'overwrites-data') {
+    const deletions = matchingDeletions(guard, diff).filter(({ key }) => ids.has(keyId(key)));
+    return coverageHeadline({ ...diff, coverage: [], deletions }).map(withoutStop);
+  }
   if (guard.name !== 'unprotected') {
     const [one = '', many] = FINDINGS[guard.name].slice(-2);
     return [plural(findings, one, many)];
   }
-  const ids = new Set(schedules.map(keyId));
   const coverage = (diff.coverage ?? []).filter((one) => isLoss(one) && ids.has(keyId(one.key)));
   return coverageHeadline({ ...diff, coverage, deletions: [] }).map(withoutStop);
 }
