@@ -243,15 +243,16 @@ export async function repositorySides(
   const uncompared = whole.map((pair, index) =>
     withoutBase(pair, pairs[index]?.[1] ?? pair[1], after, knownTypes(read)),
   );
-  const unresolved = distinctChanges([
+  const changes = distinctChanges([
     ...lost.flatMap((one) => lostTargetChanges(withoutMovedObjects(one, moves), dataTypes)),
     ...pairs.flatMap((pair) => unresolvedIn(pair).map((one) => ({ ...one, ...label(pair[1]) }))),
     ...unresolvedChanges(unrenderedOnBothSides(before, after), unrenderedOnBothSides(after, before)),
-  ]).map((one) =>
-    scheduleValues.includes(one.file) && !one.versionOnly && !one.isPartlyRendered
-      ? { ...one, feedsSchedule: true }
-      : one,
-  );
+  ]);
+  const unresolved = changes.map((one) => {
+    const feedsSchedule = scheduleValues.includes(one.file) && !one.versionOnly && !one.isPartlyRendered;
+    const isDownloadFailed = head.fetch && one.lacksChart;
+    return { ...one, ...(feedsSchedule && { feedsSchedule }), ...(isDownloadFailed && { isDownloadFailed }) };
+  });
   return {
     isTracked: after.isTracked,
     sides: whole.flatMap(([a, b], index): TargetSides | [] => {

@@ -24,14 +24,14 @@ function isStorageTurnedOff({ path, before, after }: ValueChange): boolean {
   return after === undefined ? String(before) === on : String(after) !== on;
 }
 
-export function turnsStorageOff({ switches = [] }: UnresolvedChange): boolean {
-  return switches.some(isStorageTurnedOff);
+export function mayDeleteStorage({ switches = [], lostStorage = [] }: UnresolvedChange): boolean {
+  return lostStorage.length > 0 || switches.some(isStorageTurnedOff);
 }
 
 /** A build that breaks or is repaired may have schedules that were not compared. */
 export function isRelevantInput(one: UnresolvedChange): boolean {
   if (showsSchedule(one) || one.change === 'unknown' || one.holdsData) return true;
-  if (turnsStorageOff(one)) return true;
+  if (mayDeleteStorage(one) || one.isDownloadFailed) return true;
   return isRepositoryError(one) && one.change !== 'changed';
 }
 

@@ -9,7 +9,8 @@ import { buffer } from 'node:stream/consumers';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { parseBaseUrl } from '#review/repository/sources/remote.ts';
 import { selfSigned } from '#test/support/certificate.ts';
-import { cronJob } from '#test/support/repository-files.ts';
+import { cronJob, inDirectory } from '#test/support/repository-files.ts';
+import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { argo, CHART, diff, type Files, manifest, next, release } from './support.ts';
 
@@ -153,6 +154,26 @@ it('diff does not report a schedule as removed if the new chart version is unava
     unresolved: [{ touchesSchedule: true }],
   });
 });
+
+it.each<[string, head: (url: string) => Files, flags: string[], isRelevant: boolean]>([
+  ['a new version that --fetch cannot download', (url) => helmRelease(url, '3.0.0'), ['--fetch'], true],
+  ['a new version without --fetch', (url) => helmRelease(url, '3.0.0'), [], false],
+  ['another file, although a download fails', () => ({ 'README.md': 'text' }), ['--fetch'], false],
+])(
+  'a change to %s passes, and gets a comment only for its own download',
+  async (_, head, flags, isRelevant) => {
+    const { url, cache } = await startServer();
+    const base = helmRelease(url, '2.0.0');
+    const cwd = await temporaryFolder({
+      ...inDirectory('old', base),
+      ...inDirectory('new', { ...base, ...head(url) }),
+    });
+    const args = ['diff', '--repo', 'new', '--base', 'old', '--fail-on', 'recommended', '-o', 'markdown'];
+    const { code, stdout } = await runMinutehand([...args, ...cache, ...flags], { cwd });
+    expect([code, !stdout.includes('minutehand:unrelated')]).toEqual([0, isRelevant]);
+    expect(/^## .*1 change whose chart could not be fetched/m.test(stdout)).toBe(isRelevant);
+  },
+);
 
 it('URLs in other kustomization fields cause no network request', async () => {
   const { url, requests } = await startServer();

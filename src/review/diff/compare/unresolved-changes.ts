@@ -12,8 +12,10 @@ import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText, keyText } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
 import { contentEdits, type LeafEdit } from './content-edits.ts';
+import { lostStorage } from './lost-storage.ts';
 import { type ManifestEdit, manifestEdit } from './manifest-edit.ts';
 import { withMovedFiles } from './moved-inputs.ts';
+import { pairInputs } from './pair-inputs.ts';
 import { evidenceFirst, isSwitchEdit, touchesSchedule } from './schedule-evidence.ts';
 
 export interface ValueChange {
@@ -31,6 +33,12 @@ export interface UnresolvedChange extends Unresolved {
   readonly values: readonly ValueChange[];
   /** The values such as `backup.enabled` that differ, if the entry exists on both sides. */
   readonly switches?: readonly ValueChange[];
+  /** The labels of the storage blocks that its values lose. */
+  readonly lostStorage?: readonly string[];
+  /** It needs a remote chart that is not available. */
+  readonly lacksChart?: boolean;
+  /** `--fetch` tried to download that chart. */
+  readonly isDownloadFailed?: boolean;
   /** It is a release that was rendered and compared without its secret values. */
   readonly isPartlyRendered?: boolean;
   /** The keys that differ, if the entry exists on both sides. Those that concern a schedule come first. */
@@ -128,6 +136,15 @@ function editOf(
   return { edit: manifestEdit(before?.content, after.content) };
 }
 
+/** A file that nothing deploys has no storage to lose. */
+function lostStorageOf(
+  before: UnresolvedInput | undefined,
+  after: UnresolvedInput | undefined,
+): readonly string[] {
+  if (before === undefined || after === undefined || after.use !== undefined) return [];
+  return lostStorage(before.content, after.content);
+}
+
 function declaresClaim({ content }: UnresolvedInput): boolean {
   return leavesOf(content).some(
     ({ label, value }) => value === 'PersistentVolumeClaim' || label.includes('volumeClaimTemplates'),
@@ -171,6 +188,8 @@ function changeOf(
       versionOnly: isSameReason && pairs.length > 0 && pairs.every(isVersionBump),
       values: timing.map((pair) => toValueChange(pair, file)),
       switches: changed.filter(isSwitchEdit).map((pair) => toValueChange(pair, file)),
+      lostStorage: lostStorageOf(before, after),
+      lacksChart: input.chart !== undefined,
       keys: keysOf(changed, file),
       touchesSchedule: touchesSchedule(before, after, pairs),
       isRenderedOnOtherSide: input.isRenderedOnOtherSide === true,
@@ -195,10 +214,8 @@ export function unresolvedChanges(
 ): readonly UnresolvedChange[] {
   const [before, after] = [Map.groupBy(base ?? [], ({ id }) => id), Map.groupBy(head, ({ id }) => id)];
   const changes = [...new Set([...after.keys(), ...before.keys()])].sort(compareText).flatMap((id) => {
-    const [old = [], fresh = []] = [before.get(id), after.get(id)];
-    return (old.length > fresh.length ? old : fresh).flatMap((_, index) =>
-      changeOf(withMovedFiles(old[index], fresh[index]), fresh[index]),
-    );
+    const pairs = pairInputs(before.get(id) ?? [], after.get(id) ?? []);
+    return pairs.flatMap(([old, fresh]) => changeOf(withMovedFiles(old, fresh), fresh));
   });
   if (base === undefined)
     return changes.map(({ edit: _, ...one }) => ({

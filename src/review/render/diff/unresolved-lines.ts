@@ -7,7 +7,7 @@ import {
   valueChangeText,
 } from '#review/diff/compare/unresolved-changes.ts';
 import type { Diff, Tripped } from '#review/diff/diff.ts';
-import { showsSchedule, tripsGuard, turnsStorageOff } from '#review/diff/relevance.ts';
+import { mayDeleteStorage, showsSchedule, tripsGuard } from '#review/diff/relevance.ts';
 
 const MAX_VALUES = 20;
 const MAX_KEYS = 5;
@@ -27,14 +27,17 @@ export function unresolvedHeadline({ unresolved }: Diff): readonly string[] {
   const changes = unresolved.filter(({ reason }) => reason !== 'target-not-found');
   const lost = unresolved.length - changes.length;
   const touching = changes.filter(showsSchedule).length;
-  const withStorage = changes.filter((one) => !showsSchedule(one) && turnsStorageOff(one)).length;
-  const others = changes.length - touching - withStorage;
+  const rest = changes.filter((one) => !showsSchedule(one));
+  const withStorage = rest.filter(mayDeleteStorage).length;
+  const unfetched = rest.filter((one) => !mayDeleteStorage(one) && one.isDownloadFailed).length;
+  const others = rest.length - withStorage - unfetched;
   const parts = [
     ...(lost > 0 ? [`${plural(lost, 'target that is', 'targets that are')} no longer found`] : []),
     ...(touching > 0
       ? [plural(touching, 'change that touches a schedule', 'changes that touch a schedule')]
       : []),
     ...(withStorage > 0 ? [`${plural(withStorage, 'change')} that may delete storage`] : []),
+    ...(unfetched > 0 ? [`${plural(unfetched, 'change')} whose chart could not be fetched`] : []),
     ...(others > 0 ? [`${plural(others, 'change')} with no sign of a schedule`] : []),
   ];
   return [`Not evaluated: ${parts.join(', and ')}.`];
@@ -46,16 +49,26 @@ function valueLines(values: readonly ValueChange[]): readonly string[] {
   return rest > 0 ? [...lines, `and ${plural(rest, 'more value')}`] : lines;
 }
 
+function shortKey(key: string): string {
+  return key.replace(/^spec\.values\./, '');
+}
+
+function storageLines(blocks: readonly string[]): readonly string[] {
+  return blocks.length === 0
+    ? []
+    : [`storage removed or replaced: ${listed(blocks.map(shortKey), MAX_KEYS)}`];
+}
+
 /** Names the other changed keys if the input trips a guard, or if there are no lines or times of a schedule to show. */
 function detailsOf(one: UnresolvedChange, isTripped: boolean): readonly string[] {
   // The changed lines of a manifest show its values. Those of a template do not.
   if (one.edit && one.reason === 'unsupported-kind') return [];
-  const { switches = [] } = one;
+  const { switches = [], lostStorage = [] } = one;
   const values = showsSchedule(one) ? one.values : [];
-  const lines = [...valueLines(values), ...valueLines(switches)];
+  const lines = [...valueLines(values), ...valueLines(switches), ...storageLines(lostStorage)];
   if (!isTripped && (one.edit || values.length > 0)) return lines;
   const shown = new Set([...values, ...switches].map(({ path }) => path));
-  const keys = one.keys.filter((key) => !shown.has(key)).map((key) => key.replace(/^spec\.values\./, ''));
+  const keys = one.keys.filter((key) => !shown.has(key)).map(shortKey);
   if (keys.length === 0) return lines;
   return [...lines, `changed: ${listed(keys, isTripped ? MAX_KEYS_OF_GUARD : MAX_KEYS)}`];
 }

@@ -23,6 +23,6 @@ export async function renderWithoutSecrets(
     // The chart may require one of the secret values, so its failure is no error in the repository.
     const lacksChart = error instanceof Unresolvable && error.reason === 'remote-chart';
     const message = lacksChart ? `${omitted.description}; ${error.message}` : omitted.description;
-    throw new Unresolvable('unknown-values', message);
+    throw new Unresolvable('unknown-values', message, lacksChart ? error.chart : undefined);
   }
 }

@@ -1,0 +1,79 @@
+/** Finds the volumes that an edit removes from the values of an unrendered chart. */
+
+import { type JsonLeaf, leavesOf } from '#core/model/unresolved.ts';
+import { isObject } from '#core/object/canonical.ts';
+import type { Json } from '#core/object/object.ts';
+import { storageBlocks } from '#review/coverage/unrendered.ts';
+
+const EXISTING_CLAIM = /\.(?:existingClaim|persistentVolumeClaim\.claimName)$/;
+const CLAIM_TYPE = /^(?:pvc|persistentVolumeClaim)$/;
+const EMPTY_DIR = /\.emptyDir(?:\.(?:enabled|medium|sizeLimit))?$/;
+/** The part of a label that stays the same if the values move to a file or below another key. */
+const OWN_PART = /\w*(?:persist|storage|volume|pvc)[^/]*$/i;
+
+/** `emptyDir: {}` would have no leaf, so it becomes `emptyDir: true`. */
+function withEmptyDirLeaves(value: Json): Json {
+  if (Array.isArray(value)) return value.map(withEmptyDirLeaves);
+  if (!isObject(value)) return value;
+  const entries = Object.entries(value).map(([key, inner]) => {
+    const isBare = key === 'emptyDir' && isObject(inner) && Object.keys(inner).length === 0;
+    return [key, isBare ? true : withEmptyDirLeaves(inner)];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** The labels of the blocks in which a key with this ending is set. */
+function blocksWith(leaves: readonly JsonLeaf[], ending: RegExp): readonly string[] {
+  const found = leaves.filter(({ label, value }) => value && ending.test(label));
+  return found.map(({ label }) => label.replace(ending, ''));
+}
+
+function blocksOfType(leaves: readonly JsonLeaf[], type: RegExp): readonly string[] {
+  const typed = leaves.filter(({ value }) => type.test(String(value)));
+  return blocksWith(typed, /\.type$/);
+}
+
+/** The volumes in a chart's values, by the labels of their blocks. */
+interface Volumes {
+  readonly leaves: readonly JsonLeaf[];
+  /** The chart creates their claims. */
+  readonly created: readonly string[];
+  /** They mount a claim that the chart does not create. */
+  readonly mounted: readonly string[];
+  readonly emptyDirs: readonly string[];
+}
+
+function volumesIn(content: Json): Volumes {
+  const leaves = leavesOf(withEmptyDirLeaves(content));
+  const emptyDirs = [...blocksWith(leaves, EMPTY_DIR), ...blocksOfType(leaves, /^emptyDir$/)];
+  const switchedOff = leaves
+    .filter(({ label, value }) => value === false && label.endsWith('.enabled'))
+    .map(({ label }) => label.replace(/enabled$/, ''));
+  const isPersistent = (block: string): boolean =>
+    !emptyDirs.includes(block) && !switchedOff.some((prefix) => `${block}.`.startsWith(prefix));
+  const mounted = blocksWith(leaves, EXISTING_CLAIM).filter(isPersistent);
+  const requested = new Set([...storageBlocks(leaves), ...blocksOfType(leaves, CLAIM_TYPE)]);
+  const created = [...requested].filter((block) => isPersistent(block) && !mounted.includes(block));
+  return { leaves, created, mounted, emptyDirs };
+}
+
+/** A block that only loses its `size` keeps its claim, with the chart's default size. */
+function isLost(block: string, before: Volumes, after: Volumes): boolean {
+  if (after.emptyDirs.includes(block)) return true;
+  // Helm deletes the chart's own claim when `existingClaim` replaces it.
+  if (after.mounted.includes(block)) return before.created.includes(block);
+  return !after.leaves.some(({ label }) => label.startsWith(`${block}.`));
+}
+
+/** The labels of the storage blocks that are removed, or get an `emptyDir` or an existing claim instead. */
+export function lostStorage(old: Json, fresh: Json): readonly string[] {
+  const before = volumesIn(old);
+  const known = [...before.created, ...before.mounted];
+  if (known.length === 0) return [];
+  const after = volumesIn(fresh);
+  const ownPartOf = (block: string): string => OWN_PART.exec(block)?.[0] ?? block;
+  const added = [...after.created, ...after.mounted].filter((block) => !known.includes(block));
+  const moved = Map.groupBy(added, ownPartOf);
+  const lost = known.filter((block) => isLost(block, before, after));
+  return lost.filter((block) => moved.get(ownPartOf(block))?.pop() === undefined);
+}
