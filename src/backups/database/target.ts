@@ -3,7 +3,7 @@ import { SHIPPED_FORMATS, shippedFormat } from '#backups/storage/formats.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { type Address, addressOf } from './address.ts';
 import { capacityOf, memoryOf } from './capacity.ts';
-import { engineOf, protocolOf, STANDARD_PORTS } from './engine.ts';
+import { type ClassEngine, engineOf, protocolOf, STANDARD_PORTS } from './engine.ts';
 import { fileMountOf } from './file-mount.ts';
 import { environmentItem, loginTable } from './login-table.ts';
 import { type LoginSource, loginsFor } from './logins.ts';
@@ -38,35 +38,60 @@ function passwordKeyOf({ password, isDeclared }: WorkloadLogin): KeySource | und
   return isDeclared && source?.kind === 'Secret' ? source : undefined;
 }
 
+/** The Secret with the server's own login: the operator's, else the one with the declared password, else an imported one. */
+function serverSecretOf(
+  application: KubeObject,
+  logins: readonly WorkloadLogin[],
+  { engine, isShipped }: ClassEngine,
+): string | undefined {
+  const protocol = protocolOf(engine);
+  const referenced = operatedServer(application)?.secret ?? logins.map(passwordKeyOf).find(Boolean)?.name;
+  if (referenced !== undefined) return referenced;
+  // The chart's scripts for a database without a server, such as SQLite, need no login.
+  if (protocol === 'other' && isShipped) return undefined;
+  return importedSecrets(application, protocol)[0];
+}
+
+function defaultSecretOf(application: KubeObject): string {
+  return isPostgresCluster(application) ? clusterSecret(application) : application.metadata.name;
+}
+
+function hasShippedFormat(parameters: Parameters): boolean {
+  return (
+    SHIPPED_FORMATS.includes(parameters['format'] ?? '') || shippedFormat(parameters, 'dump') !== undefined
+  );
+}
+
+/** The Secret `<application>-backup` applies only if neither the Plan nor a shipped format says how to connect. */
+function backupSecretOf(application: KubeObject, parameters: Parameters): string | undefined {
+  const setsConnection = CONNECTION_PARAMETERS.some((name) => parameters[name] !== undefined);
+  return setsConnection || hasShippedFormat(parameters) ? undefined : `${application.metadata.name}-backup`;
+}
+
 export function connectionOf({
   application,
   parameters,
   strategyName,
   services = [],
 }: TargetSource): Connection {
-  const { name } = application.metadata;
-  const { engine, isShipped } = engineOf(strategyName, parameters, 'dump');
-  const serverProtocol = protocolOf(engine);
-  const operated = operatedServer(application);
-  const stated = operated?.logins ?? workloadLogins(application, serverProtocol, !isShipped);
-  const declared = stated.map(passwordKeyOf).find(Boolean);
-  const imported =
-    serverProtocol === 'other' && isShipped ? [] : importedSecrets(application, serverProtocol);
-  const used = operated?.secret ?? declared?.name ?? imported[0];
-  // A Plan that names a Secret never falls back to another.
-  const named = parameters['secret'];
-  const format = SHIPPED_FORMATS.includes(parameters['format'] ?? '') || shippedFormat(parameters, 'dump');
-  const isStated = CONNECTION_PARAMETERS.some((one) => parameters[one] !== undefined);
-  // A class's own commands choose their default user, whatever their image is.
-  const loginProtocol = parameters['dump'] && !format ? 'other' : serverProtocol;
+  const classEngine = engineOf(strategyName, parameters, 'dump');
+  const protocol = protocolOf(classEngine.engine);
+  const logins =
+    operatedServer(application)?.logins ?? workloadLogins(application, protocol, !classEngine.isShipped);
+  const serverSecret = serverSecretOf(application, logins, classEngine);
+  const planSecret = parameters['secret'];
+  const namesOtherSecret = Boolean(planSecret) && planSecret !== serverSecret;
+  const hasOwnCommands = Boolean(parameters['dump']) && !hasShippedFormat(parameters);
   return {
-    protocol: loginProtocol,
+    // A class's own commands choose their default user, whatever their image is.
+    protocol: hasOwnCommands ? 'other' : protocol,
     parameters,
-    stated,
-    secret: named || (isPostgresCluster(application) ? clusterSecret(application) : name),
-    workloadSecret: named && named !== used ? undefined : used,
-    backupSecret: isStated || format ? undefined : `${name}-backup`,
-    address: addressOf({ application, protocol: serverProtocol, parameters, services }),
+    stated: logins,
+    secret: planSecret || defaultSecretOf(application),
+    // A Plan that names a Secret never falls back to another.
+    workloadSecret: namesOtherSecret ? undefined : serverSecret,
+    backupSecret: backupSecretOf(application, parameters),
+    address: addressOf({ application, protocol, parameters, services }),
   };
 }
 
