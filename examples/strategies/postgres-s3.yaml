@@ -3083,6 +3083,7 @@ spec:
           owns_target=$(sql "$home_db" <<<"
             SELECT pg_has_role(datdba, 'USAGE') FROM pg_database WHERE datname = current_database()")
         else
+          if [ "${REQUESTED_RESTORE_MODE:-}" = merge ]; then mode=exact; fi
           require_creatable
           home_db=$admin_db
           owns_target=t

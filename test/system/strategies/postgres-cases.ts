@@ -136,3 +136,15 @@ export const LOOKALIKES = `${SMALL} SET ROLE app;
   ALTER DATABASE :"DBNAME" SET application_name = 'a DATABASE b LOCALE_PROVIDER = libc :db';
   RESET ROLE;
   ALTER DATABASE :"DBNAME" SET app.banner = :'text';`;
+
+/** Generated columns whose functions call others without a schema. The server inlines `label_of` in CREATE TABLE. */
+export const UNQUALIFIED_CALLS = `SET ROLE app;
+  CREATE SCHEMA "Text tools";
+  SET search_path = public, "Text tools";
+  CREATE FUNCTION squeeze(v text) RETURNS text LANGUAGE sql IMMUTABLE AS $$ SELECT replace(v, ' ', '-') $$;
+  CREATE FUNCTION "Text tools".shout(v text) RETURNS text LANGUAGE sql IMMUTABLE AS $$ SELECT upper(v) $$;
+  CREATE FUNCTION handle_of(v text) RETURNS text LANGUAGE plpgsql IMMUTABLE AS $$ BEGIN RETURN lower(squeeze(v)); END $$;
+  CREATE FUNCTION label_of(v text) RETURNS text LANGUAGE sql IMMUTABLE AS $$ SELECT shout(v) $$;
+  CREATE TABLE boats (id int PRIMARY KEY, title text,
+    handle text GENERATED ALWAYS AS (handle_of(title)) STORED, label text GENERATED ALWAYS AS (label_of(title)) STORED);
+  INSERT INTO boats (id, title) SELECT n, 'Chaloupe à voile ' || n FROM generate_series(1, 1000) n;`;

@@ -14,6 +14,7 @@ import {
   RICH,
   SMALL,
   UNLOADABLE,
+  UNQUALIFIED_CALLS,
   WRITES,
 } from './postgres-cases.ts';
 import { DEFAULT_IMAGE } from './postgres-images.ts';
@@ -210,6 +211,25 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
   });
 
   test.each([
+    ['UTF8', ''],
+    ['LATIN1', "ENCODING 'LATIN1' LOCALE 'C'"],
+    ['SQL_ASCII', "ENCODING 'SQL_ASCII' LOCALE 'C'"],
+  ])(
+    'calls without a schema fail a restore, and the named commands load every row in %s',
+    async (encoding, options) => {
+      // The test server's default client encoding is UTF8. Usually it is the database's, and the dump has that.
+      const db = await backUp(server, UNQUALIFIED_CALLS, { PGCLIENTENCODING: encoding }, options);
+      expect(await rescue(db, await db.changesNothing())).toBe('');
+      const state = `SELECT count(*), md5(string_agg(boats::text, ',' ORDER BY id)), current_setting('server_encoding'),
+      (SELECT datctype FROM pg_database WHERE datname = current_database()),
+      (SELECT count(proconfig) FROM pg_proc WHERE oid >= 16384) FROM boats`;
+      const rescued = await server.sql(state, `${db.name}_rescued`);
+      expect(rescued).toBe(await db.sql(state));
+      expect(rescued).toMatch(new RegExp(`^1000\\|\\w+\\|${encoding}\\|`));
+    },
+  );
+
+  test.each([
     ['a swap', {}],
     ['a restore in place', APP],
   ])('a duplicate fails %s and the test, and the named commands load every row', async (_, env) => {
@@ -244,6 +264,13 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
     const db = await backUp(server, SMALL, { RESTORE_MODE: 'merge' });
     await db.sql('CREATE TABLE later()');
     await db.restoresExactly({ REQUESTED_RESTORE_MODE: 'exact' });
+  });
+
+  test('a missing database fails a merge by default, and is created if the RestoreJob asks for the merge', async () => {
+    const db = await backUp(server, SMALL, MERGE);
+    await server.sql(`DROP DATABASE ${db.name}`);
+    expect(failed(await db.restore())).toContain('does not exist');
+    await db.restoresExactly({ REQUESTED_RESTORE_MODE: 'merge' });
   });
 
   test("a merge into another owner's database transfers the objects, and reports a role that loses access", async () => {

@@ -53,6 +53,9 @@ connect() { # MODE
     owns_target=$(sql "$home_db" <<<"
       SELECT pg_has_role(datdba, 'USAGE') FROM pg_database WHERE datname = current_database()")
   else
+    # The printed move to an operator asks for a merge, and a superuser may restore databases that the Cluster lacks.
+    # A missing database has nothing to keep, so both modes mean the same. A merge by default never creates one.
+    if [ "${REQUESTED_RESTORE_MODE:-}" = merge ]; then mode=exact; fi
     require_creatable
     home_db=$admin_db
     owns_target=t
