@@ -53,7 +53,7 @@ function isExcluded(name: string, { contents }: ReadyBackup, { excludeDatabases 
 /** Smaller artifacts are not compared by size, because they consist mostly of headers. */
 const MIN_COMPARED_BYTES = 1024;
 
-const BY_SIZE: Comparison = {
+export const BY_SIZE: Comparison = {
   appliesTo: ({ sizeBytes }) => sizeBytes !== undefined,
   compare: (earlier, later, accepted) => {
     if (earlier.takenAt <= accepted.acceptedUntil) return [];

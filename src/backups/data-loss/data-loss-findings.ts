@@ -1,7 +1,8 @@
 /** Says what was lost, and how to restore or accept it. */
 
 import type { ReadyBackup } from '#backups/api/plan-backups.ts';
-import { isService } from '#backups/api/reference.ts';
+import { type Application, applicationIn, isService, referenceText } from '#backups/api/reference.ts';
+import { parametersForMove, targetArgument } from '#backups/restore/moved-application.ts';
 import type { Judgement } from '#backups/retention/verdict.ts';
 import { isRecovered } from '#backups/storage/origin.ts';
 import type { Finding } from '#core/kind/kind.ts';
@@ -27,20 +28,31 @@ export function isDip({ kind, isSevere }: DataLoss): boolean {
 }
 
 /** @param databases all that were lost after the same Backup */
-function lossText({ kind, last, first }: DataLoss, databases: readonly string[]): string {
+function lossText({ kind, last, first, renamedTo }: DataLoss, databases: readonly string[]): string {
   const { name } = last.key;
   if (kind === 'rebuild') return `the application may be empty: the imported Backup ${name} is not restored`;
   const vanished = `the ${databases.length === 1 ? 'database' : 'databases'} ${listed(databases, 3)} vanished`;
   const shrank = `the data shrank from ${sizeText(last.sizeBytes)} to ${sizeText(first?.sizeBytes)}`;
   const changes = [databases.length > 0 && vanished, kind === 'size' && shrank];
-  return `${changes.filter(Boolean).join(' and ')} after Backup ${name}`;
+  const origin = renamedTo
+    ? ` of the Plan's earlier application ${referenceText(applicationIn(last.object))}`
+    : '';
+  return `${changes.filter(Boolean).join(' and ')} after Backup ${name}${origin}`;
+}
+
+/** Without `--target`, the restore would go to the earlier application. The new one may have data of its own by now. */
+function flagsAfterRename(last: ReadyBackup, target: Application): string {
+  const parameters = Object.entries(parametersForMove(last, target));
+  const parameterFlags = parameters.map((pair) => shell` --parameter ${pair.join('=')}`).join('');
+  return `${shell` --target ${targetArgument(target)}`}${parameterFlags} --backup-first`;
 }
 
 /** Restoring the whole Backup for one lost database would also set the others back. */
-function restoreCommand({ kind, last }: DataLoss, databases: readonly string[]): string {
+function restoreCommand({ kind, last, renamedTo }: DataLoss, databases: readonly string[]): string {
   const { key, contents } = last;
   if (kind === 'rebuild') return shell`minutehand restore --lost -n ${key.namespace} --backup-first`;
   const command = shell`minutehand restore backup/${key.name} -n ${key.namespace}`;
+  if (renamedTo) return command + flagsAfterRename(last, renamedTo);
   if (databases.length === 0 || databases.length === contents?.databases?.length) return command;
   const isOneShellWord = /^[\w.-]+$/.test(databases.join(' '));
   return command + shell` --parameter database=${isOneShellWord ? databases[0] : 'NAME'}`;
@@ -65,6 +77,9 @@ function adviceFor(loss: DataLoss, databases: readonly string[]): string {
   if (!isOpen) return `to let the Backup expire, ${accept}`;
   if (kind === 'rebuild' && isService(application))
     return `a database behind a Service has probably survived; if it has, ${accept}`;
+  // A webhook's text loses its middle after 300 characters, and this long command must stay whole.
+  if (loss.renamedTo)
+    return `if that is intended, ${accept}; otherwise run ${restoreCommand(loss, databases)}`;
   if (isDip(loss) && databases.length === 0) return `${accept}, or run ${restoreCommand(loss, databases)}`;
   return `run ${restoreCommand(loss, databases)}, or ${accept}`;
 }

@@ -1,6 +1,7 @@
 /** Finds the points in a series of Backups at which the application may have lost data. */
 
 import type { ReadyBackup } from '#backups/api/plan-backups.ts';
+import type { Application } from '#backups/api/reference.ts';
 import { firstCompleteRestore, type PastRestore, wasUsedByRestore } from '#backups/restore/past-restores.ts';
 import { withoutUndo } from '#backups/restore/undo-backup.ts';
 import { isRecovered, wasTakenHere } from '#backups/storage/origin.ts';
@@ -27,6 +28,8 @@ export interface DataLoss {
   readonly isOpen: boolean;
   /** Whether the user has restored the data from before the loss. */
   readonly wasRestored: boolean;
+  /** The application that lacks the data, if `last` is of an earlier application of the Plan. */
+  readonly renamedTo?: Application;
 }
 
 export interface LossContext extends Acceptance {
@@ -60,7 +63,7 @@ function isRestored(
 }
 
 /** Finds each Backup whose successor lacks something. The loss is open until a later Backup has that again. */
-function lossesBy(
+export function lossesBy(
   { appliesTo, compare }: Comparison,
   backups: readonly ReadyBackup[],
   context: LossContext,
@@ -111,7 +114,7 @@ function rebuildOf(backups: readonly ReadyBackup[], context: LossContext): Rebui
   if (last.takenAt <= acceptedUntil && acceptedUntil <= now) return undefined;
   const own = backups.filter((one) => !inherited.has(one) && !isRecovered(one));
   const ownNames = new Set(own.map(({ key }) => key.name));
-  const ofInherited = restores.filter(({ backup }) => !ownNames.has(backup));
+  const ofInherited = restores.filter(({ backup, isOfOtherData }) => !ownNames.has(backup) && !isOfOtherData);
   return { inherited, last, restore: firstCompleteRestore(ofInherited, last.contents?.databases) };
 }
 

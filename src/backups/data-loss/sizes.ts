@@ -5,6 +5,7 @@
 
 import { DATA_BYTES_ANNOTATION } from '#backups/api/annotations.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
+import { sizeText } from '#core/text/size-text.ts';
 
 /** Only PostgreSQL's dumps have changed their compression. Their recorded size includes at least this much of catalogs. */
 const CATALOG_BYTES = 6_500_000;
@@ -14,8 +15,12 @@ function compressesBetter(later: RestorePoint, earlier: RestorePoint): boolean {
 }
 
 /** NaN if the Backup records no size, so that every comparison is false. */
-function loadedBytes({ object }: RestorePoint): number {
-  return Math.max(0, Number(object.metadata.annotations?.[DATA_BYTES_ANNOTATION]) - CATALOG_BYTES);
+function recordedDataBytes({ object }: RestorePoint): number {
+  return Number(object.metadata.annotations?.[DATA_BYTES_ANNOTATION]);
+}
+
+function loadedBytes(backup: RestorePoint): number {
+  return Math.max(0, recordedDataBytes(backup) - CATALOG_BYTES);
 }
 
 const storedBytes = ({ sizeBytes = 0 }: RestorePoint): number => sizeBytes;
@@ -45,4 +50,28 @@ export function hasRecovered(later: RestorePoint, before: RestorePoint, collapse
 export function hasGrown(later: RestorePoint, earlier: RestorePoint): boolean {
   if (storedBytes(later) > (earlier.sizeBytes ?? Infinity)) return true;
   return compressesBetter(later, earlier) && loadedBytes(later) > loadedBytes(earlier);
+}
+
+/** Whether only the sizes of the loaded data can say which Backup has more. */
+function isComparedAsLoaded(later: RestorePoint, earlier: RestorePoint): boolean {
+  const areRecorded = !Number.isNaN(loadedBytes(later) + loadedBytes(earlier));
+  return areRecorded && compressesBetter(later, earlier) && storedBytes(later) <= storedBytes(earlier);
+}
+
+/** The sizes from which `hasGrown` decides, such as "2.0 MiB against 1.5 MiB". Undefined if one is unknown. */
+export function comparedSizesText(later: RestorePoint, earlier: RestorePoint): string | undefined {
+  if (isComparedAsLoaded(later, earlier))
+    return `${againstText(recordedDataBytes(later), recordedDataBytes(earlier))} when loaded`;
+  return storedSizesText(later, earlier);
+}
+
+export function storedSizesText(later: RestorePoint, earlier: RestorePoint): string | undefined {
+  if (later.sizeBytes === undefined || earlier.sizeBytes === undefined) return undefined;
+  return againstText(later.sizeBytes, earlier.sizeBytes);
+}
+
+/** A few new rows can be lost in the rounding, so different sizes that look equal are given in bytes. */
+function againstText(later: number, earlier: number): string {
+  if (later !== earlier && sizeText(later) === sizeText(earlier)) return `${later} B against ${earlier} B`;
+  return `${sizeText(later)} against ${sizeText(earlier)}`;
 }

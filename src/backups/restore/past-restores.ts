@@ -15,7 +15,8 @@ import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts
 import { backupNameOf } from './open-restores.ts';
 import { isSameFile } from './restore-destination.ts';
 import { restoreOutcomeOf } from './restore-outcome.ts';
-import type { RestorePoint } from './restore-point.ts';
+import { type RestorePoint, restorePointOf } from './restore-point.ts';
+import { holdsOtherData, newestImport } from './twin-plans.ts';
 
 export function mayHaveLeftDamage(restore: KubeObject): boolean {
   return restoreOutcomeOf(restore) === 'partly-changed';
@@ -78,6 +79,8 @@ export interface PastRestore {
   readonly hasFailed: boolean;
   /** Set if it has loaded only this database. */
   readonly database?: string | undefined;
+  /** It has loaded the Backup of another Plan, which has other databases of the application. */
+  readonly isOfOtherData?: boolean;
 }
 
 /** Whether any RestoreJob has claimed the Backup, whatever its target and result. */
@@ -118,11 +121,20 @@ export function withRestore(backup: KubeObject, restore: RecordedRestore): strin
   return items.filter((_, index) => index === 0 || index >= items.length - LATEST_RECORDED).join(',');
 }
 
-/** The finished RestoreJobs that are aimed at the Backup's data in this application, newest first. */
+function loadsOtherData(restore: KubeObject, backup: RestorePoint, referents: Referents): boolean {
+  const source = referents.find(BACKUP, backup.key.namespace, backupNameOf(restore));
+  return source.state === 'found' && holdsOtherData(restorePointOf(source.object), backup, referents);
+}
+
+/**
+ * The finished RestoreJobs that are aimed at the Backup's data in this application, newest first.
+ * @param wanted the Backup that shows which databases a restore has to bring back
+ */
 export function restoreJobsInto(
   application: Application,
   backup: RestorePoint,
   referents: Referents,
+  wanted: RestorePoint = backup,
 ): readonly PastRestore[] {
   return objectsIfRead(referents.inNamespace(RESTORE_JOB, backup.key.namespace))
     .filter((one) => mayHaveLeftDamage(one) || restoreOutcomeOf(one) === 'restored')
@@ -132,6 +144,7 @@ export function restoreJobsInto(
       startedAt: startOf(one) ?? 0,
       hasFailed: mayHaveLeftDamage(one),
       database: selectedDatabase(one),
+      isOfOtherData: loadsOtherData(one, wanted, referents),
     }))
     .sort((a, b) => b.startedAt - a.startedAt);
 }
@@ -143,7 +156,7 @@ export function restoreJobsInto(
 export function pastRestores(backups: readonly ReadyBackup[], referents: Referents): readonly PastRestore[] {
   const [first] = backups;
   if (first === undefined) return [];
-  const fromJobs = restoreJobsInto(applicationIn(first.object), first, referents);
+  const fromJobs = restoreJobsInto(applicationIn(first.object), first, referents, newestImport(backups));
   const fromBackups = backups.flatMap(({ object, key }) =>
     recordedRestores(object).map((one) => ({ ...one, backup: key.name, hasFailed: false })),
   );

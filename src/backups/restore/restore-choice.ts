@@ -8,7 +8,7 @@ import {
   readyBackups,
 } from '#backups/api/plan-backups.ts';
 import type { DataLoss } from '#backups/data-loss/data-losses.ts';
-import { hasGrown } from '#backups/data-loss/sizes.ts';
+import { comparedSizesText, hasGrown } from '#backups/data-loss/sizes.ts';
 import {
   type BackupVerdict,
   type Judgement,
@@ -96,8 +96,10 @@ function laterAlternative(best: ReadyBackup, later: readonly BackupVerdict[]): J
   const isReadable = ({ verdict }: BackupVerdict): boolean => verdict !== 'lost';
   const newest = later.find(isReadable);
   // An application that has outgrown its old Backup has probably kept its data through the rebuild.
-  if (newest && rebuildBefore(newest)?.isOpen && hasGrown(newest.backup, best))
-    return [{ backup: newest.backup, reason: `is newer and larger, but ${newest.objection}` }];
+  if (newest && rebuildBefore(newest)?.isOpen && hasGrown(newest.backup, best)) {
+    const sizes = comparedSizesText(newest.backup, best);
+    return [{ backup: newest.backup, reason: `is newer and larger (${sizes}), but ${newest.objection}` }];
+  }
   // An application that has run for over a week since its rebuild has probably survived, or has new data by now.
   const doubted = later.filter((one) => rebuildBefore(one) === undefined || isMuchNewer(one, best));
   const newerDoubted = doubted.find(isReadable);

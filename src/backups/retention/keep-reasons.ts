@@ -9,6 +9,7 @@ import {
   type LossContext,
   markersOfOrigin,
 } from '#backups/data-loss/data-losses.ts';
+import { seriesAcrossRenames } from '#backups/data-loss/earlier-applications.ts';
 import { isUndoBackup } from '#backups/restore/undo-backup.ts';
 import { isBeingChecked } from '#backups/storage/artifact-state.ts';
 import { type GfsRule, keptByGfs } from '#core/run/gfs.ts';
@@ -20,6 +21,8 @@ const WEEK = 7 * 86_400;
 
 export interface KeepContext extends LossContext {
   readonly rule: GfsRule | undefined;
+  /** The Plan's Backups of its earlier applications, newest first. */
+  readonly beforeRename: readonly ReadyBackup[];
   readonly isPaused: boolean;
   readonly hasScheduledTests: boolean;
   /** The Backups of unfinished orders. Undefined if those could not be read. */
@@ -108,6 +111,32 @@ function keptForLoss(loss: DataLoss, verdicts: ReadonlyMap<ReadyBackup, BackupTr
   return ['loss', [...withData, first, ...newestIntact(affected, verdicts)]];
 }
 
+/** The earlier application keeps the Backup with the data by its own rule, or for its own loss. */
+function keptForRename({ first, isSevere }: DataLoss): KeptBackups {
+  return [isSevere ? 'loss' : 'dip', [first]];
+}
+
+/**
+ * Holds back the deletions that would change the comparison with an earlier application. Its last Backup never expires,
+ * so data that slowly shrinks from 100 to 45 MB would otherwise look like a loss once the sizes between them are gone.
+ */
+function safeAcrossRenames(
+  expiring: Backups,
+  backups: Backups,
+  losses: readonly DataLoss[],
+  context: KeepContext,
+): Backups {
+  if (context.beforeRename.length === 0) return expiring;
+  const candidates = backups.filter((one) => expiring.includes(one));
+  return safeDeletions(
+    candidates,
+    backups,
+    losses,
+    context,
+    seriesAcrossRenames(backups, context.beforeRename),
+  );
+}
+
 function isInUse(backup: ReadyBackup, { inUse }: KeepContext): boolean {
   return (
     inUse?.has(backup.key.name) !== false || backup.verifyingSince !== undefined || isBeingChecked(backup)
@@ -126,10 +155,14 @@ export interface RetentionResult {
   readonly expired: Backups;
 }
 
-/** @param verdicts newest first */
+/**
+ * @param verdicts newest first
+ * @param renameLosses those of an earlier application's data. They can only add to the Backups that stay.
+ */
 export function reasonsToKeep(
   verdicts: ReadonlyMap<ReadyBackup, BackupTrust>,
   losses: readonly DataLoss[],
+  renameLosses: readonly DataLoss[],
   context: KeepContext,
 ): RetentionResult {
   const { rule, now } = context;
@@ -172,7 +205,11 @@ export function reasonsToKeep(
   const irreplaceable = defective.filter((one) => replacementsOf(one, staying).length === 0);
   keep('no-replacement', irreplaceable);
 
-  const expiring = new Set(safeDeletions(backups.filter(hasNoReason), backups, losses, context));
+  const safe = safeDeletions(backups.filter(hasNoReason), backups, losses, context);
+  for (const loss of renameLosses) if (loss.isOpen) keep(...keptForRename(loss));
+  const expiring = new Set(
+    safeAcrossRenames(safe.filter(hasNoReason), backups, [...losses, ...renameLosses], context),
+  );
   const heldBack = backups.filter((one) => !expiring.has(one));
   keepOthers('comparison', heldBack);
   keep('shared-files', sharingFiles([...expiring], context));

@@ -6,6 +6,7 @@
 import type { ReadyBackup } from '#backups/api/plan-backups.ts';
 import {
   type Acceptance,
+  BY_SIZE,
   COMPARISONS,
   type Comparison,
   type Shortfall,
@@ -38,12 +39,17 @@ interface Neighbours {
   readonly earlier?: ReadyBackup | undefined;
 }
 
-function historyOf(backups: readonly ReadyBackup[], losses: readonly DataLoss[]): History {
+function historyOf(
+  backups: readonly ReadyBackup[],
+  losses: readonly DataLoss[],
+  acrossRenames: readonly ReadyBackup[],
+): History {
   const remaining = [...comparedBackups(backups)];
   const series = COMPARISONS.map((comparison) => ({
     comparison,
     backups: remaining.filter(comparison.appliesTo),
   }));
+  series.push({ comparison: BY_SIZE, backups: acrossRenames.filter(BY_SIZE.appliesTo) });
   const lossesByRecovery = Map.groupBy(losses, ({ recovery }) => recovery);
   return { remaining, series, lossesByRecovery, deleted: new Set() };
 }
@@ -123,15 +129,17 @@ function recordDeletion(backup: ReadyBackup, history: History): void {
  * Returns the candidates that can be deleted. A tick deletes only the first few, so the order is safe after each step.
  * @param candidates the Backups that have no other reason to stay, newest first
  * @param backups all Backups of one Plan and application, newest first
+ * @param acrossRenames a further series whose sizes are compared, newest first
  */
 export function safeDeletions(
   candidates: readonly ReadyBackup[],
   backups: readonly ReadyBackup[],
   losses: readonly DataLoss[],
   context: LossContext,
+  acrossRenames: readonly ReadyBackup[] = [],
 ): readonly ReadyBackup[] {
   if (candidates.length === 0) return [];
-  const history = historyOf(backups, losses);
+  const history = historyOf(backups, losses, acrossRenames);
   const oldestFirst = candidates.toReversed();
 
   // A deletion can make that of an older neighbour safe, so the pass is repeated until it deletes nothing.

@@ -4,6 +4,7 @@ import { annotatedParameters, recordedParameters } from '#backups/api/parameters
 import { backupsIn, type ReadyBackup, readyBackups } from '#backups/api/plan-backups.ts';
 import { planSettings } from '#backups/api/plan-settings.ts';
 import { type DataLoss, dataLosses, hasLapsed } from '#backups/data-loss/data-losses.ts';
+import { backupsBeforeRename, lossesAcrossRenames } from '#backups/data-loss/earlier-applications.ts';
 import { isUnderATenth } from '#backups/data-loss/sizes.ts';
 import { mayBeHalfRestored, type PastRestore, pastRestores } from '#backups/restore/past-restores.ts';
 import { isUndoBackup } from '#backups/restore/undo-backup.ts';
@@ -56,6 +57,7 @@ function contextOf(
   return {
     now,
     rule,
+    beforeRename: backupsBeforeRename(backups, { referents, now }),
     isPaused: suspend === 'true' || plan?.metadata.deletionTimestamp !== undefined,
     hasScheduledTests: verify !== undefined,
     acceptedUntil: acceptSize,
@@ -105,6 +107,18 @@ function lossesByBackup(losses: readonly DataLoss[]): ReadonlyMap<ReadyBackup, r
   return byBackup;
 }
 
+function assessAll(
+  backups: readonly ReadyBackup[],
+  losses: readonly DataLoss[],
+  { restores, now }: KeepContext,
+): readonly Omit<BackupVerdict, 'keptFor'>[] {
+  const lacked = lossesByBackup(losses.filter((loss) => !hasLapsed(loss, now)));
+  return backups.map((backup) => {
+    const own = lacked.get(backup) ?? [];
+    return { backup, losses: own, ...assess(backup, own, restores) };
+  });
+}
+
 /**
  * The input must have all Backups and RestoreJobs of the namespace.
  * @param backups of one Plan and application, newest first
@@ -116,20 +130,27 @@ export function judgeBackups(
   input: VerdictInput,
 ): Judgement {
   const context = contextOf(backups, plan, input);
-  const { restores, now } = context;
   const losses = dataLosses(backups, context);
+  const renameLosses = lossesAcrossRenames(backups, context.beforeRename, context);
   const otherWriters = otherWritersOf(backups);
   const otherSeries = otherWriters.map((writer) => backups.filter((one) => one.writer === writer));
   const otherLosses = otherSeries.flatMap((series) => dataLosses(series, context));
-  const lacked = lossesByBackup([...losses, ...otherLosses].filter((loss) => !hasLapsed(loss, now)));
-  const assessed = backups.map((backup) => {
-    const own = lacked.get(backup) ?? [];
-    return { backup, losses: own, ...assess(backup, own, restores) };
-  });
-  const verdictByBackup = new Map(assessed.map(({ backup, verdict }) => [backup, verdict]));
-  const { reasons, expired } = reasonsToKeep(verdictByBackup, losses, context);
-  const verdicts = assessed.map((one) => ({ ...one, keptFor: [...(reasons.get(one.backup) ?? [])] }));
-  return { verdicts, expired, losses, restores, otherWriters: new Set(otherWriters) };
+  // Retention gets the verdicts without the losses across a rename, because a worse verdict can expire a Backup sooner.
+  // For example, a good Backup is not displaced by those after a later dip, but one that is itself `after-loss` would be.
+  const alone = assessAll(backups, [...losses, ...otherLosses], context);
+  const verdictByBackup = new Map(alone.map(({ backup, verdict }) => [backup, verdict]));
+  const { reasons, expired } = reasonsToKeep(verdictByBackup, losses, renameLosses, context);
+  const assessed =
+    renameLosses.length === 0
+      ? alone
+      : assessAll(backups, [...losses, ...otherLosses, ...renameLosses], context);
+  return {
+    verdicts: assessed.map((one) => ({ ...one, keptFor: [...(reasons.get(one.backup) ?? [])] })),
+    expired,
+    losses: [...losses, ...renameLosses],
+    restores: context.restores,
+    otherWriters: new Set(otherWriters),
+  };
 }
 
 /** Judges the Ready ones among a Plan's Backups. An earlier application of the Plan has a judgement of its own. */

@@ -1,5 +1,6 @@
 import type { BackupSummary, JudgedSummary, RestoreRow } from '#app/manual/restore/document.ts';
 import { isService } from '#backups/api/reference.ts';
+import { targetArgument } from '#backups/restore/moved-application.ts';
 import { remarksIn } from '#backups/restore/restore-remarks.ts';
 import { writerText } from '#backups/storage/writers.ts';
 import type { CommonFlags } from '#cli/args/flags.ts';
@@ -176,16 +177,20 @@ function withoutBackupLines(
 
 /** The value of --target that the restore of an unconfirmed Backup needs. */
 function neededTarget({ needsTarget, target }: RestoreRow): string | undefined {
-  if (!needsTarget || target === undefined) return undefined;
-  const { apiGroup, kind, name } = target;
-  return apiGroup === '' ? `${kind}/${name}` : `${kind}.${apiGroup}/${name}`;
+  return needsTarget && target ? targetArgument(target) : undefined;
+}
+
+/** The user's own parameters win over those that the restore of an unconfirmed Backup needs. */
+function withNeededParameters({ neededParameters }: RestoreRow, flags: Flags): Flags {
+  const parameters = { ...neededParameters, ...Object.fromEntries(flags.parameter ?? []) };
+  return { ...flags, parameter: Object.entries(parameters) };
 }
 
 function unconfirmedLines(row: RestoreRow, flags: Flags): readonly string[] {
   const { unconfirmed, namespace, plan } = row;
   if (unconfirmed === undefined) return [];
   const words = [
-    ...repeatWords(unconfirmed.name, flags, neededTarget(row)),
+    ...repeatWords(unconfirmed.name, withNeededParameters(row, flags), neededTarget(row)),
     ...(flags['backup-first'] ? ['--backup-first'] : []),
     ...(flags.wait === undefined ? [] : [`--wait=${formatDuration(flags.wait)}`]),
   ];

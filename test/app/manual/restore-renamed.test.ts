@@ -27,7 +27,7 @@ const INSTALLED = [
     apiVersion: `${DRIVER}/v1alpha1`,
     kind: 'JobBackupStrategy',
     metadata: { name: 'postgres-s3' },
-    spec: { template, planParameters: ['secret', 'databases'] },
+    spec: { template, planParameters: ['secret', 'databases'], overridableParameters: ['restoreMode'] },
   },
   backupClass(
     'postgres',
@@ -56,8 +56,6 @@ async function site(...plans) {
 
 test.each([
   ['another name', renamed(), 'StatefulSet.apps/db-pg'],
-  ['another kind', lost().retarget(CLUSTER), 'Cluster.postgresql.cnpg.io/db'],
-  ['a Service', lost().retarget({ apiGroup: '', kind: 'Service' }), 'Service/db'],
   ['a Backup of the empty database', renamed().nights(1), 'StatefulSet.apps/db-pg'],
   ['a failed restore', renamed().restore(1, 'Failed', INTO_NEW), 'StatefulSet.apps/db-pg'],
   ['a restore into the old name', renamed().restore(1), 'StatefulSet.apps/db-pg'],
@@ -80,6 +78,34 @@ test.each([
     expect((await rows('--lost -A'))[0].message).toContain('is already restoring it');
   },
 );
+
+test.each([
+  [CLUSTER, '', '--parameter restoreMode=merge --target Cluster.postgresql.cnpg.io/db'],
+  [{ apiGroup: '', kind: 'Service' }, '', '--parameter restoreMode=merge --target Service/db'],
+  [
+    CLUSTER,
+    ' --parameter restoreMode=exact',
+    '--parameter restoreMode=exact --target Cluster.postgresql.cnpg.io/db',
+  ],
+])('after a move to %j, restore --lost%s prints a restore with %s', async (kind, flags, expected) => {
+  const { run, rows } = await site(lost().retarget(kind));
+  const { stdout } = await run(`restore --lost -A --yes${flags}`);
+  const [, command] = /current data: minutehand (.*?) -f /.exec(stdout);
+  expect(command).toBe(`restore backup/db-30065940 ${expected}`);
+  expect((await run(`${command} --yes`)).code).toBe(0);
+  expect((await rows('--lost -A'))[0].message).toContain('is already restoring it');
+});
+
+test('after a rename to an empty volume, status prints a restore into the new application, and plan/NAME restores nothing', async () => {
+  const common = `-f test/fixtures/restore/renamed-and-empty.yaml --state ${await temporaryFolder()} --now 2027-03-10T04:00:00Z -o json`;
+  const run = (line) => runMinutehand(`${line} ${common}`.split(' '));
+  const [, command] = /run minutehand (restore [^;"]*)/.exec((await run('status -A')).stdout);
+  const rowsOf = async (line) => JSON.parse((await run(`${line} --dry-run=client`)).stdout).restores;
+  expect(await rowsOf(command)).toMatchObject([
+    { state: 'planned', backup: { name: 'cargo-30076020' }, target: { name: 'cargo-pg' } },
+  ]);
+  expect(await rowsOf('restore plan/cargo -n port')).toMatchObject([{ state: 'refused' }]);
+});
 
 test.each([
   ['a restore into the new name', renamed().restore(1, 'Succeeded', INTO_NEW)],
@@ -125,4 +151,19 @@ test.each([
 ])("for a StatefulSet's Backup, --target %s gives %j", async (target, row) => {
   const { rows } = await site(new Series().nights(1));
   expect(await rows(`plan/db --target ${target} --dry-run=client`)).toMatchObject([row]);
+});
+
+test("after the restore of one Plan, restore --lost skips its twin, and takes another database's Plan", async () => {
+  const planOf = (name, database) =>
+    new Series({ 'parameter.databases': database }, { name, application: 'db' })
+      .nights(2, { contents: { databases: [database] } })
+      .rebuild();
+  const local = planOf('local', 'orders');
+  local.backups[1].metadata.annotations['minutehand.dev/restored-at'] = local.wait(1).time;
+  const others = [planOf('offsite', 'orders'), planOf('wiki', 'wiki')];
+  const states = async () =>
+    (await (await site(local, ...others)).rows('--lost -A --dry-run=client')).map(({ state }) => state);
+  expect(await states(), 'without the RestoreJob').toEqual(['skipped', 'skipped', 'planned']);
+  local.restore(1);
+  expect(await states(), 'with it').toEqual(['skipped', 'skipped', 'planned']);
 });

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { lossEvidence } from '#backups/plan/loss-evidence.ts';
 import { keyOf } from '#core/object/key.ts';
-import { LOST } from '#test/backups/support/series.ts';
+import { inert } from '#health/render/notify/notification.ts';
+import { LOST, Series } from '#test/backups/support/series.ts';
 import { WatchedCluster } from './support/watched-site.ts';
 
 const EMPTY = { size: 9000 };
@@ -91,4 +93,13 @@ test.each([
   for (const backup of lost) site.annotate(backup, LOST);
   act(site, lost);
   expect((await site.health()).warnings).toEqual(warning ? saying(warning) : []);
+});
+
+test("a webhook's shortened alert about a move to an operator has the sizes and the whole command", () => {
+  const series = new Series({}, { name: 'nextcloud-postgresql', namespace: 'nextcloud' }).nights(1);
+  series.retarget({ apiGroup: 'postgresql.cnpg.io', kind: 'Cluster', name: 'nextcloud-db' }).nights(1, EMPTY);
+  const [{ message }] = lossEvidence(series.judge()).problems;
+  expect(inert(message)).toMatch(
+    /from 390.6 KiB to 8.8 KiB.*….*run minutehand restore [^…]* --backup-first$/,
+  );
 });

@@ -156,6 +156,7 @@ export async function startCluster(bucket: string, secrets, plans = PLANS) {
     work,
     complete,
     apply: (more) => kubectl('apply -f -', { ...manifest, items: more }),
+    remove: (what: string) => kubectl(`delete ${what}`),
     items,
     status,
     lose: () => server.stop(),

@@ -56,6 +56,8 @@ export interface RestoreRow {
   readonly unconfirmed?: BackupSummary;
   /** `unconfirmed` is of another application, so its restore must name `target`. */
   readonly needsTarget?: boolean;
+  /** The parameters that the restore of `unconfirmed` into `target` needs. */
+  readonly neededParameters?: Parameters;
   readonly undo?: Undo;
   readonly restoreJob?: string;
   readonly outcome?: RestoreOutcome;

@@ -4,7 +4,7 @@ import { backupsOfPlan, type ReadyBackup } from '#backups/api/plan-backups.ts';
 import { planSettings } from '#backups/api/plan-settings.ts';
 import { type Application, applicationIn, referenceText } from '#backups/api/reference.ts';
 import { acceptAnnotation } from '#backups/data-loss/data-loss-findings.ts';
-import { hasGrown } from '#backups/data-loss/sizes.ts';
+import { comparedSizesText, hasCollapsed, hasGrown, storedSizesText } from '#backups/data-loss/sizes.ts';
 import { firstCompleteRestore, pastRestores } from '#backups/restore/past-restores.ts';
 import { type ChoiceFilter, matchesFilter } from '#backups/restore/restore-choice.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
@@ -12,7 +12,6 @@ import { isUndoBackup, withoutUndo } from '#backups/restore/undo-backup.ts';
 import type { VerdictInput } from '#backups/retention/verdict.ts';
 import { isRecovered, recoveredAt } from '#backups/storage/origin.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { sizeText } from '#core/text/size-text.ts';
 import { formatInstant } from '#core/time/instant.ts';
 
 /** A choice between a Backup and the application's current data, which only a person can make. */
@@ -46,7 +45,7 @@ export function importedSinceRestore(
 ): readonly ReadyBackup[] {
   const { referents, now } = input;
   const backups = backupsOfPlan(plan, referents, now) ?? [];
-  const restores = pastRestores(backups, referents).filter(({ hasFailed }) => !hasFailed);
+  const restores = pastRestores(backups, referents).filter((one) => !one.hasFailed && !one.isOfOtherData);
   const accepted = acceptedUntil(plan, input);
 
   function isUndecided(backup: ReadyBackup): boolean {
@@ -76,19 +75,34 @@ export function otherApplicationDoubt(plan: KubeObject, backup: ReadyBackup): Do
   return { backup, target, message: what + keepAdvice(backup) };
 }
 
-function signOfSurvival(chosen: RestorePoint, undo: RestorePoint): string | undefined {
-  const identity = undo.contents?.identity;
-  if (identity !== undefined && identity === chosen.contents?.identity)
-    return `its undo Backup ${undo.key.name} is from the same data directory as Backup ${chosen.key.name}`;
-  if (!hasGrown(undo, chosen)) return undefined;
-  const sized = ({ key, sizeBytes }: RestorePoint): string => `${key.name} (${sizeText(sizeBytes)})`;
-  return `its undo Backup ${sized(undo)} has more data than Backup ${sized(chosen)}`;
+function isFromSameDirectory(a: RestorePoint, b: RestorePoint): boolean {
+  const identity = a.contents?.identity;
+  return identity !== undefined && identity === b.contents?.identity;
 }
 
-export function survivalDoubt(chosen: RestorePoint, undo: RestorePoint | undefined): Doubt | undefined {
-  const sign = undo && signOfSurvival(chosen, undo);
-  if (sign === undefined) return undefined;
+/**
+ * The data directory is the same after its tables were truncated, or if both servers were made from one disk image. The
+ * advice to keep that data would let retention delete the only Backup with rows.
+ */
+function collapseDoubt(chosen: RestorePoint, undo: RestorePoint): Doubt | undefined {
+  const sizes = storedSizesText(undo, chosen);
+  if (sizes === undefined || !hasCollapsed(undo, chosen)) return undefined;
+  const evidence = `its undo Backup ${undo.key.name} is less than half as large as Backup ${chosen.key.name} (${sizes})`;
+  return { backup: chosen, message: `the server is the same, but its data has shrunk: ${evidence}` };
+}
+
+function survivorDoubt(chosen: RestorePoint, undo: RestorePoint, relation: string): Doubt {
+  const sizes = comparedSizesText(undo, chosen);
+  const sign = `its undo Backup ${undo.key.name} ${relation} Backup ${chosen.key.name}${sizes ? ` (${sizes})` : ''}`;
   return { backup: chosen, message: `the application has probably survived: ${sign}${keepAdvice(chosen)}` };
+}
+
+/** The doubt if the undo Backup shows that the application's volume was not lost. */
+export function survivalDoubt(chosen: RestorePoint, undo: RestorePoint | undefined): Doubt | undefined {
+  if (undo === undefined) return undefined;
+  if (isFromSameDirectory(chosen, undo))
+    return collapseDoubt(chosen, undo) ?? survivorDoubt(chosen, undo, 'is from the same data directory as');
+  return hasGrown(undo, chosen) ? survivorDoubt(chosen, undo, 'has more data than') : undefined;
 }
 
 /** The undo Backup of an earlier command, if it is this cluster's latest view of the application. */

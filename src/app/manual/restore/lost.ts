@@ -3,9 +3,10 @@
 import { backupsOfPlan, knownBackupsOf } from '#backups/api/plan-backups.ts';
 import { applicationIn, isService } from '#backups/api/reference.ts';
 import { openRestoresInto } from '#backups/restore/open-restores.ts';
-import { pastRestores } from '#backups/restore/past-restores.ts';
+import { firstCompleteRestore, pastRestores } from '#backups/restore/past-restores.ts';
 import { type ChoiceFilter, unresolvedLosses } from '#backups/restore/restore-choice.ts';
 import { type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
+import { backupsOfTwins, newestImport } from '#backups/restore/twin-plans.ts';
 import { unknownEarlierBackups } from '#backups/storage/earlier-backups.ts';
 import { isRecovered } from '#backups/storage/origin.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
@@ -37,6 +38,22 @@ function hasRestoredOwnBackup(plan: KubeObject, { referents, now }: Omit<DriverI
   return pastRestores(backups, referents).some(({ backup, hasFailed }) => !hasFailed && own.has(backup));
 }
 
+/**
+ * Returns the Backup of a twin Plan that was restored. A tick records that on this Plan's import too, but not if that
+ * was imported later, or if there are too many Backups to list.
+ */
+function restoredTwinBackup(
+  plan: KubeObject,
+  { referents, now }: Omit<DriverInput, 'observed'>,
+): string | undefined {
+  const imported = newestImport(backupsOfPlan(plan, referents, now) ?? []);
+  if (imported === undefined) return undefined;
+  const restores = backupsOfTwins(imported, referents, now)
+    .flatMap((backups) => pastRestores(backups, referents))
+    .filter(({ startedAt, isOfOtherData }) => startedAt >= imported.takenAt && !isOfOtherData);
+  return firstCompleteRestore(restores, imported.contents?.databases)?.backup;
+}
+
 function runningRestore(plan: KubeObject, { referents }: Omit<DriverInput, 'observed'>): Skip | undefined {
   const open = openRestoresInto(referents, plan.metadata.namespace ?? '', applicationIn(plan));
   const [running] = objectsIfRead(open);
@@ -65,6 +82,11 @@ function whyNotLost(plan: KubeObject, input: Omit<DriverInput, 'observed'>): Ski
   if (!isLost) return RESTORED_OR_ACCEPTED;
   if (hasRestoredOwnBackup(plan, input))
     return { reason: `it was restored from a Backup of this cluster; to go back, ${byName}` };
+  const twinBackup = restoredTwinBackup(plan, input);
+  if (twinBackup !== undefined)
+    return {
+      reason: `it was restored from Backup ${twinBackup} of another Plan; to replace that data, ${byName}`,
+    };
   return runningRestore(plan, input);
 }
 

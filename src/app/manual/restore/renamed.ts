@@ -33,6 +33,6 @@ export function isRestoredOrAccepted(plan: KubeObject, imported: ReadyBackup, in
   if (imported.takenAt <= acceptedUntil(plan, input)) return true;
   const knownAt = Math.max(imported.takenAt, recoveredAt(imported) ?? 0);
   const restores = restoreJobsInto(applicationIn(plan), imported, input.referents);
-  const since = restores.filter(({ startedAt }) => startedAt >= knownAt);
+  const since = restores.filter(({ startedAt, isOfOtherData }) => startedAt >= knownAt && !isOfOtherData);
   return firstCompleteRestore(since, imported.contents?.databases) !== undefined;
 }

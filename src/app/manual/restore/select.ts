@@ -235,7 +235,7 @@ export async function selectBackups(
   await warnOfVerdicts(session, namedBackups);
   const allPlans = await findPlans(session, subjects.plans);
   const plans = allPlans.filter((plan) => !settled.has(applicationId(plan)));
-  const types = allPlans.length === 0 ? [] : [BACKUP, RESTORE_JOB];
+  const types = allPlans.length === 0 ? [] : [PLAN, BACKUP, RESTORE_JOB];
   const referents = referentsOf(await listTypes(session, types, () => inNamespacesOf(allPlans.map(keyOf))));
   const chosen = plans.map((plan) => selectForPlan(plan, session, referents, filter));
   const hasBackup = ({ metadata }: KubeObject): boolean =>

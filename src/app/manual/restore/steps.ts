@@ -5,6 +5,7 @@ import { awaitObjects } from '#app/manual/wait.ts';
 import { MinutehandError, notice, rejected } from '#app/result.ts';
 import { orderPhase } from '#backups/api/order-phase.ts';
 import { RESTORE_JOB } from '#backups/api/resources.ts';
+import { parametersForMove } from '#backups/restore/moved-application.ts';
 import { isOpenOrder } from '#backups/restore/open-restores.ts';
 import { restoreOutcomeOf } from '#backups/restore/restore-outcome.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -40,7 +41,8 @@ function ended({ notices }: Session, row: RestoreRow, message: string): Restore 
 
 function stopped(session: Session, row: RestoreRow, { backup, message, target }: Doubt): Restore {
   const unconfirmed = summaryOf(backup, session.now);
-  return ended(session, { ...row, unconfirmed, ...(target && { target, needsTarget: true }) }, message);
+  const move = target && { target, needsTarget: true, neededParameters: parametersForMove(backup, target) };
+  return ended(session, { ...row, unconfirmed, ...move }, message);
 }
 
 /** @param row the row to report if the step fails */

@@ -8,6 +8,8 @@ import type { Order } from '#backups/driver/order/order.ts';
 import { backupNameOf } from '#backups/restore/open-restores.ts';
 import { isAimedAt, selectedDatabase, withRestore } from '#backups/restore/past-restores.ts';
 import { restorePointOf } from '#backups/restore/restore-point.ts';
+import { backupsOfTwins, newestImport } from '#backups/restore/twin-plans.ts';
+import { isRecovered } from '#backups/storage/origin.ts';
 import type { DriverInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import { type AnnotateChange, preconditionOf } from '#core/model/change.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
@@ -73,20 +75,30 @@ export function claimSteps({ name, uid = '' }: Order, backup: KubeObject | undef
   return [{ verb: 'annotate', change, isStill: (fresh) => !isMarkedDeleting(fresh) }];
 }
 
+/** After a rebuild, one restore also ends the wait of each twin Plan. Otherwise `restore --lost` would restore again. */
+function importsOfTwins(backup: KubeObject, { referents, now }: DriverInput): readonly KubeObject[] {
+  const restored = restorePointOf(backup);
+  if (!isRecovered(restored)) return [];
+  return backupsOfTwins(restored, referents, now).flatMap((backups) => newestImport(backups)?.object ?? []);
+}
+
 /** Records a success on the Backup, because retention needs it after the RestoreJob is deleted. */
 function successSteps(
   { object }: Order,
   status: JsonObject,
   backup: KubeObject | undefined,
-  { referents }: DriverInput,
+  input: DriverInput,
 ): readonly OrderStep[] {
   const startedAt = timeOf(readTime(status, 'startedAt'));
   if (!canKeepRecord(backup) || startedAt === undefined || status['phase'] !== 'Succeeded') return [];
-  if (!isAimedAt(object, restorePointOf(backup), referents)) return [];
-  const times = withRestore(backup, { startedAt, database: selectedDatabase(object) });
-  if (backup.metadata.annotations?.[RESTORED_AT_ANNOTATION] === times) return [];
-  const change = annotation(BACKUP, backup, RESTORED_AT_ANNOTATION, times);
-  return [{ verb: 'annotate', change, isStill: () => true }];
+  if (!isAimedAt(object, restorePointOf(backup), input.referents)) return [];
+  const restore = { startedAt, database: selectedDatabase(object) };
+  return [backup, ...importsOfTwins(backup, input)].flatMap((one): readonly OrderStep[] => {
+    const times = withRestore(one, restore);
+    if (one.metadata.annotations?.[RESTORED_AT_ANNOTATION] === times) return [];
+    const change = annotation(BACKUP, one, RESTORED_AT_ANNOTATION, times);
+    return [{ verb: 'annotate', change, isStill: () => true }];
+  });
 }
 
 export function recordSteps(order: Order, status: JsonObject, input: DriverInput): readonly OrderStep[] {

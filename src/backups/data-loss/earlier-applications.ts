@@ -1,0 +1,63 @@
+/**
+ * Compares a Plan's Backups across a rename of its application. For example, a chart upgrade renames the StatefulSet
+ * `db` to `db-postgresql`, which gets a new, empty volume. Among the new application's Backups, nothing ever shrinks.
+ */
+
+import {
+  isOfSameApplication,
+  knownBackupsOf,
+  type ReadyBackup,
+  readyBackups,
+} from '#backups/api/plan-backups.ts';
+import { applicationIn } from '#backups/api/reference.ts';
+import { compareRestorePoints } from '#backups/restore/restore-point.ts';
+import { isOfSameEngine } from '#backups/restore/same-engine.ts';
+import type { DriverInput } from '#core/kind/driver.ts';
+import { BY_SIZE } from './comparisons.ts';
+import { comparedBackups, type DataLoss, type LossContext, lossesBy } from './data-losses.ts';
+
+/**
+ * Returns the Plan's earlier Backups of other applications, newest first. The last one alone would not be enough: if an
+ * emptied application is renamed again, the loss is between two older Backups.
+ * @param backups of one Plan and application, newest first
+ */
+export function backupsBeforeRename(
+  backups: readonly ReadyBackup[],
+  { referents, now }: Pick<DriverInput, 'referents' | 'now'>,
+): readonly ReadyBackup[] {
+  const [newest] = backups;
+  if (newest?.plan === undefined) return [];
+  // The set saves a comparison of applications for each Backup of a Plan without a rename.
+  const own = new Set(backups.map(({ object }) => object));
+  const known = knownBackupsOf(referents, newest.key.namespace, newest.plan);
+  const others = known.filter((one) => !own.has(one) && !isOfSameApplication(one, newest.object));
+  const ready = readyBackups(others, referents, now);
+  return ready.filter((one) => one.takenAt < newest.takenAt && isOfSameEngine(one, newest));
+}
+
+/** The Backups whose sizes are compared across renames, newest first. */
+export function seriesAcrossRenames(
+  backups: readonly ReadyBackup[],
+  beforeRename: readonly ReadyBackup[],
+): readonly ReadyBackup[] {
+  return comparedBackups([...backups, ...beforeRename].sort(compareRestorePoints));
+}
+
+/**
+ * Returns the losses of an earlier application's data that affect these Backups. Only sizes count, because a move to
+ * another chart or operator often changes the names of the databases.
+ * @param backups of one Plan and application, newest first
+ */
+export function lossesAcrossRenames(
+  backups: readonly ReadyBackup[],
+  beforeRename: readonly ReadyBackup[],
+  context: LossContext,
+): readonly DataLoss[] {
+  const [newest] = backups;
+  if (newest === undefined || beforeRename.length === 0) return [];
+  const own = new Set(backups);
+  const renamedTo = applicationIn(newest.object);
+  return lossesBy(BY_SIZE, seriesAcrossRenames(backups, beforeRename), context)
+    .filter(({ last, affected }) => !own.has(last) && affected.some((one) => own.has(one)))
+    .map((loss) => ({ ...loss, renamedTo }));
+}

@@ -1,0 +1,70 @@
+/**
+ * One application can have several Plans. *Twins* back up the same data, as to a local store and to a second provider, so
+ * one restore serves them all. Other Plans back up other databases of the server, and each needs its own restore.
+ */
+
+import { annotatedParameters } from '#backups/api/parameters.ts';
+import { backupsOfPlan, isOfSameApplication, type ReadyBackup } from '#backups/api/plan-backups.ts';
+import { PLAN } from '#backups/api/resources.ts';
+import { lacksDatabase } from '#backups/storage/contents.ts';
+import { isRecovered } from '#backups/storage/origin.ts';
+import { objectsIfRead } from '#core/model/observed.ts';
+import type { Referents } from '#core/model/referents.ts';
+import { sameValue } from '#core/object/canonical.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import type { Instant } from '#core/time/instant.ts';
+import type { RestorePoint } from './restore-point.ts';
+import { isOfSameEngine } from './same-engine.ts';
+import { withoutUndo } from './undo-backup.ts';
+
+function planOf({ key, plan = '' }: RestorePoint, referents: Referents): KubeObject | undefined {
+  const found = referents.find(PLAN, key.namespace, plan);
+  return found.state === 'found' ? found.object : undefined;
+}
+
+function hasSameParameters(a: KubeObject, b: KubeObject): boolean {
+  return sameValue(annotatedParameters(a), annotatedParameters(b));
+}
+
+/** The Plans' classes can select different data even if the Plans' own parameters are equal. */
+function hasUnrelatedContents(a: RestorePoint, b: RestorePoint): boolean {
+  const databases = a.contents?.databases ?? [];
+  const sharesNone = databases.length > 0 && databases.every((name) => lacksDatabase(name, b.contents));
+  return sharesNone || !isOfSameEngine(a, b);
+}
+
+function hasAllDatabasesOf(source: RestorePoint, backup: RestorePoint): boolean {
+  const databases = backup.contents?.databases ?? [];
+  return databases.length > 0 && databases.every((name) => source.contents?.databases?.includes(name));
+}
+
+/** Whether `source` is of another Plan, and its restore does not bring back the data of `backup`. */
+export function holdsOtherData(source: RestorePoint, backup: RestorePoint, referents: Referents): boolean {
+  if (source.plan === backup.plan) return false;
+  if (hasUnrelatedContents(source, backup)) return true;
+  const sourcePlan = planOf(source, referents);
+  const plan = planOf(backup, referents);
+  if (sourcePlan === undefined || plan === undefined) return false;
+  return !hasSameParameters(sourcePlan, plan) && !hasAllDatabasesOf(source, backup);
+}
+
+/** The newest of these Backups that an import has brought back after a rebuild. */
+export function newestImport(backups: readonly ReadyBackup[]): ReadyBackup | undefined {
+  return withoutUndo(backups).find(isRecovered);
+}
+
+/** The Backups of each twin of this Backup's Plan, newest first. Empty unless all Backups of the namespace were read. */
+export function backupsOfTwins(
+  backup: RestorePoint,
+  referents: Referents,
+  now: Instant,
+): readonly (readonly ReadyBackup[])[] {
+  const own = planOf(backup, referents);
+  if (own === undefined) return [];
+  return objectsIfRead(referents.inNamespace(PLAN, backup.key.namespace))
+    .filter(
+      (plan) => plan !== own && isOfSameApplication(plan, backup.object) && hasSameParameters(plan, own),
+    )
+    .map((plan) => backupsOfPlan(plan, referents, now) ?? [])
+    .map((backups) => backups.filter((one) => !hasUnrelatedContents(one, backup)));
+}
