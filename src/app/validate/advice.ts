@@ -10,7 +10,7 @@ import { diagnosticOf } from '#core/reconcile/reconcile.ts';
 import { countBits } from '#core/slot/bits.ts';
 import { listed, plural } from '#core/text/plural.ts';
 import { instant } from '#core/time/instant.ts';
-import { lostRunNotes } from './calendar-findings.ts';
+import { lostRunNotes, mixedDayNotes } from './calendar-findings.ts';
 import { type CheckContext, forecastEntryOf, kindOf } from './check-object.ts';
 
 const YEAR = 366 * 86_400;
@@ -77,6 +77,7 @@ function findingsOf(source: SourcedObject, context: CheckContext): readonly Find
         ...(kind.advice?.(opened.schedule) ?? []),
         ...clockAdvice(triggers, context),
         ...lostRunNotes(opened.schedule, context.now),
+        ...mixedDayNotes(opened.schedule),
         ...(opened.schedule.timing.calendar ? hashNamespaceNotes(source.object) : []),
       ];
 }

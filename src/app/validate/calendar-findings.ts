@@ -4,7 +4,7 @@ import { compileSchedule } from '#core/decide/decide.ts';
 import type { Finding, Schedule } from '#core/kind/kind.ts';
 import { CRON_ANNOTATION, EXCEPT_ANNOTATION } from '#core/object/annotations.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { MAX_MOVE_DAYS } from '#core/slot/business-day.ts';
+import { MAX_BUSINESS_DAY, MAX_MOVE_DAYS } from '#core/slot/business-day.ts';
 import { hiddenEntries } from '#core/slot/calendar/hidden-entries.ts';
 import { type CrossedRun, crossedRuns, lostDates } from '#core/slot/calendar/monthly-runs.ts';
 import { parseExclusion } from '#core/slot/calendar/parse-entry.ts';
@@ -58,6 +58,26 @@ export function lostRunNotes(schedule: Schedule, now: Instant): readonly Finding
       fix: 'use `B#-1` for the last business day',
     },
   ];
+}
+
+/** A plain number right after a business day. Its second group is that number. */
+const DAY_AFTER_BUSINESS_DAY = /(B#[+-]?\d+),(\d+)(?=[\s,])/;
+
+/** `B#1,3` reads like the first and the third business day. It is valid, so this is only a note. */
+export function mixedDayNotes(schedule: Schedule): readonly Finding[] {
+  const lines = calendarOf(schedule)?.calendar?.lines ?? [];
+  return lines.flatMap(({ resolved }): Finding | [] => {
+    const [list, businessDay, day] = DAY_AFTER_BUSINESS_DAY.exec(resolved) ?? [];
+    if (list === undefined || Number(day) > MAX_BUSINESS_DAY) return [];
+    return {
+      code: 'MixedDayList',
+      severity: 'note',
+      path: CRON_PATH,
+      what: `in \`${list}\`, the ${day} is a calendar day, and not a business day`,
+      why: '`B#` applies to one element of a list',
+      fix: `for two business days, write \`${businessDay},B#${day}\`; to keep the calendar day, write \`${day},${businessDay}\``,
+    };
+  });
 }
 
 function crossedRunWarning({ effect, from, to }: CrossedRun): Finding {

@@ -1,3 +1,5 @@
+/** Builds the holds of a follower's slot, with the sentences that verdicts and alerts show. */
+
 import type { Decision } from '#core/kind/kind.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { NeededState, PredecessorHold } from './predecessor.ts';
@@ -15,6 +17,7 @@ export const NEEDED_STATE_TEXTS: Readonly<Record<NeededState, string>> = {
   suspended: 'is suspended',
   excluded: 'is excluded',
   skipped: 'has no run',
+  unconfirmed: 'has no confirmed success',
 };
 
 /** Such as `the slot 2027-03-10T03:00:00Z of CronJob extract, which has failed`. */

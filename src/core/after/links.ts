@@ -4,6 +4,8 @@ import type { Member, MemberLists } from '#core/group/members.ts';
 import { filterListing, listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { type PredecessorName, predecessorNamedBy } from '#core/object/after.ts';
+import { keyOf } from '#core/object/key.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 
@@ -11,6 +13,18 @@ export type FoundPredecessor =
   | ({ readonly state: 'found' } & Member)
   | { readonly state: 'missing' | 'turnedOff' }
   | { readonly state: 'unreadable'; readonly reason: string };
+
+interface Linked {
+  readonly kind: string;
+  readonly namespace?: string | undefined;
+  readonly name: string;
+}
+
+interface Walk {
+  readonly path: readonly KubeObject[];
+  /** Not set if the chain has ended. */
+  readonly stoppedAt: KubeObject | undefined;
+}
 
 const MISSING: FoundPredecessor = { state: 'missing' };
 
@@ -49,27 +63,54 @@ export function predecessorsOf(followers: readonly KubeObject[], lists: MemberLi
   return followers.map((one) => findPredecessor(one, lists)).filter((found) => found?.state === 'found');
 }
 
-/** The follower's predecessor, that one's predecessor, and so on. It ends before a schedule would repeat. */
-function chainAbove(follower: KubeObject, lists: MemberLists): readonly KubeObject[] {
-  const chain = new Set<KubeObject>();
-  let found = findPredecessor(follower, lists);
-  while (found?.state === 'found' && !chain.has(found.object)) {
-    chain.add(found.object);
-    found = findPredecessor(found.object, lists);
-  }
-  return [...chain];
+/** Identifies a schedule as an annotation does, which has no API group. */
+export function linkId({ kind, namespace = '', name }: Linked): string {
+  return `${kind}/${namespace}/${name}`;
 }
 
+/** Follows the links from a schedule, and stops at one that is in `visited`. Adds each schedule that it passes. */
+function walkUp(start: KubeObject, visited: Set<KubeObject>, lists: MemberLists): Walk {
+  const path: KubeObject[] = [];
+  let current: KubeObject | undefined = start;
+  while (current !== undefined && !visited.has(current)) {
+    visited.add(current);
+    path.push(current);
+    const found = findPredecessor(current, lists);
+    current = found?.state === 'found' ? found.object : undefined;
+  }
+  return { path, stoppedAt: current };
+}
+
+function schedulesIn(observed: Observed, { kinds }: MemberLists): readonly KubeObject[] {
+  return kinds.flatMap(({ resource }) => objectsOf(observed, resource)).map(({ object }) => object);
+}
+
+/** Visits each schedule once, because one tenant can link a thousand CronJobs. */
+function findCycleMembers(listed: Observed, lists: MemberLists): ReadonlySet<string> {
+  const visited = new Set<KubeObject>();
+  const members = schedulesIn(listed, lists).flatMap((start) => {
+    const { path, stoppedAt } = walkUp(start, visited, lists);
+    // The walk a, b, c that stops at b has found the cycle b, c.
+    const index = stoppedAt === undefined ? -1 : path.indexOf(stoppedAt);
+    return index < 0 ? [] : path.slice(index);
+  });
+  return new Set(members.map((object) => linkId(keyOf(object))));
+}
+
+const cycleMembers = new WeakMap<Observed, ReadonlySet<string>>();
+
 export function isInCycle(follower: KubeObject, lists: MemberLists): boolean {
-  const { name } = follower.metadata;
-  return chainAbove(follower, lists).some((one) => one.kind === follower.kind && one.metadata.name === name);
+  const listed = lists.listed ?? lists.observed;
+  const members = memoized(cycleMembers, listed, () => findCycleMembers(listed, lists));
+  return members.has(linkId(keyOf(follower)));
 }
 
 /** Adds to the selected schedules those that they wait for, directly or through others. */
 export function selectPredecessors(lists: MemberLists): Observed {
   const { kinds, observed, listed = observed } = lists;
-  const selected = kinds.flatMap(({ resource }) => objectsOf(observed, resource)).map(({ object }) => object);
-  const wanted = new Set([...selected, ...selected.flatMap((one) => chainAbove(one, lists))]);
+  const selected = schedulesIn(observed, lists);
+  const wanted = new Set<KubeObject>();
+  for (const schedule of selected) walkUp(schedule, wanted, lists);
   if (wanted.size === selected.length) return observed;
   const listings = kinds.map(({ resource }) => {
     const listing = filterListing(listingOf(listed, resource), (one) => wanted.has(one));

@@ -1,4 +1,7 @@
-/** Reads a predecessor's slots and successes. Its status alone is not enough, because it does not say which run succeeded. */
+/**
+ * Finds out whether a slot of a predecessor has succeeded. The evidence is, in this order: its runs, the follower's
+ * record, and its status. The status comes last, because it does not say which run succeeded.
+ */
 
 import { compileSchedule } from '#core/decide/decide.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
@@ -21,17 +24,31 @@ export function withSlots(
   return { ...predecessor, timing, slots: withoutLowerBound(withDroppedSlots(timing)) };
 }
 
-/** The predecessor's latest slot at or before a follower's slot. A predecessor without one needs a manual run from then on. */
-export function neededSlot({ schedule, slots }: PredecessorRuns, slot: Instant): Instant {
-  const latest = latestAtOrBefore(slots, slot);
+/**
+ * The predecessor's latest slot at or before a follower's slot. If `extract` runs at 03:00, a slot at 04:00 needs
+ * today's run, and a slot at 02:00 needs yesterday's. A predecessor without slots needs a manual run after the
+ * follower's slot.
+ */
+export function neededSlot({ schedule, slots }: PredecessorRuns, followerSlot: Instant): Instant {
+  const latest = latestAtOrBefore(slots, followerSlot);
   if (latest !== undefined) return latest;
   // The slots of `@every` count from its last one.
-  return slots.kind === 'every' ? instant(Math.min(schedule.anchor, slot)) : slot;
+  return slots.kind === 'every' ? instant(Math.min(schedule.anchor, followerSlot)) : followerSlot;
 }
 
-/** The runs that count for a slot: its own, those of later slots, and the manual ones that were created since. */
+/** A manual run has no slot, so its creation time takes that place. */
+function slotOf(run: Run): number {
+  return run.slot ?? createdAt(run.object) ?? 0;
+}
+
+/** The runs that count for the slot of 03:00: its own, that of 04:00, and a manual run that was created at 03:30. */
 function runsFrom({ runs }: PredecessorRuns, slot: Instant): readonly Run[] {
-  return runs().filter((run) => (run.slot ?? createdAt(run.object) ?? 0) >= slot);
+  return runs().filter((run) => slotOf(run) >= slot);
+}
+
+/** The runs that do not count for the slot of 03:00, however late they end: that of 02:00, or a manual run of 02:50. */
+export function runsBefore({ runs }: PredecessorRuns, slot: Instant): readonly Run[] {
+  return runs().filter((run) => slotOf(run) < slot);
 }
 
 function hasHandled({ schedule }: PredecessorRuns, slot: Instant): boolean {
@@ -39,41 +56,61 @@ function hasHandled({ schedule }: PredecessorRuns, slot: Instant): boolean {
 }
 
 /**
- * The success in the status, if its run is gone. A remaining run that ended at that time or later may be the one that
- * the status means, such as a backfill of an older slot.
+ * The time of the success in the status, if it may be that of a deleted run that counts.
+ *
+ * If the status says 11:59, and last week's slot was backfilled until 11:59, that backfill is the success. Runs of
+ * later slots contradict nothing: a predecessor that runs every minute always has an unfinished one.
  */
-function deletedSuccess(predecessor: PredecessorRuns, slot: Instant): Instant | undefined {
+function successInStatus(predecessor: PredecessorRuns, slot: Instant): Instant | undefined {
   const at = predecessor.schedule.recordedSuccess;
   if (at === undefined || at < slot || !hasHandled(predecessor, slot)) return undefined;
-  const isNewest = predecessor.runs().every((run) => isFinished(run) && (run.finishedAt ?? 0) < at);
-  return isNewest ? at : undefined;
+  const upToSlot = predecessor.runs().filter((run) => slotOf(run) <= slot);
+  const haveEndedBefore = upToSlot.every((run) => isFinished(run) && (run.finishedAt ?? 0) < at);
+  return haveEndedBefore ? at : undefined;
+}
+
+/** Whether the follower's record says that the success in the status may belong to an earlier run. */
+function isStatusIgnored(predecessor: PredecessorRuns, slot: Instant): boolean {
+  const { seen, schedule } = predecessor;
+  if (seen?.state !== 'ignored') return false;
+  const hasSucceededSince = seen.at !== undefined && (schedule.recordedSuccess ?? 0) > seen.at;
+  // If an edit has moved the predecessor from 03:00 to 02:30, the record of 03:00 applies to 02:30.
+  return !hasSucceededSince && neededSlot(predecessor, seen.slot) <= slot;
 }
 
 /** The time of the earliest success that counts for the slot. */
 export function successFrom(predecessor: PredecessorRuns, slot: Instant): Instant | undefined {
   const successes = runsFrom(predecessor, slot).filter(({ phase }) => phase === 'succeeded');
-  if (successes.length === 0) return deletedSuccess(predecessor, slot);
-  return instant(successes.reduce((least, run) => Math.min(least, run.finishedAt ?? slot), Infinity));
+  if (successes.length > 0)
+    return instant(successes.reduce((least, run) => Math.min(least, run.finishedAt ?? slot), Infinity));
+  const { seen } = predecessor;
+  if (seen?.state === 'succeeded' && seen.slot >= slot) return seen.at;
+  return isStatusIgnored(predecessor, slot) ? undefined : successInStatus(predecessor, slot);
 }
 
-/** Whether the status shows that the slot's run has failed, after that run was deleted. */
-function hasDeletedFailure(predecessor: PredecessorRuns, slot: Instant): boolean {
+/** Whether a tick would still start the slot. A slot before an edit of the calendar, or before the anchor, is not due. */
+function isDue({ schedule, timing }: PredecessorRuns, slot: Instant): boolean {
+  return slot > Math.max(schedule.anchor, timing.basesAfter) && latestAtOrBefore(timing, slot) === slot;
+}
+
+/** What the status says about a slot that has neither a run nor a success that counts. */
+function stateInStatus(predecessor: PredecessorRuns, slot: Instant): NeededState {
   const { recordedFailures, recordedSuccess = 0 } = predecessor.schedule;
-  if (!hasHandled(predecessor, slot) || recordedSuccess >= slot) return false;
-  // If skipped slots never move the anchor, it proves that a run started.
-  return slotRulesOf(predecessor).suspendedSlots === 'owed' || Boolean(recordedFailures);
+  if (!hasHandled(predecessor, slot)) return 'skipped';
+  if (recordedSuccess >= slot) return 'unconfirmed';
+  // A CronJob's anchor moves only when a run starts. A Plan's also moves past skipped slots, but it counts its failures.
+  const hasRun = slotRulesOf(predecessor).suspendedSlots === 'owed' || Boolean(recordedFailures);
+  return hasRun ? 'failed' : 'skipped';
 }
 
 export function stateOf(predecessor: PredecessorRuns, slot: Instant): NeededState {
-  const { schedule, timing } = predecessor;
   if (successFrom(predecessor, slot) !== undefined) return 'succeeded';
+  if (predecessor.schedule.suspended) return 'suspended';
   const runs = runsFrom(predecessor, slot);
-  if (schedule.suspended) return 'suspended';
   if (!runs.every(isFinished)) return 'running';
+  // Only the record keeps this success from counting. The predecessor may look healthy with it.
+  if (successInStatus(predecessor, slot) !== undefined) return 'unconfirmed';
   if (runs.some(({ phase }) => phase === 'failed')) return 'failed';
-  if (exclusionAt(timing, slot) !== undefined) return 'excluded';
-  const isDue =
-    slot > Math.max(schedule.anchor, timing.basesAfter) && latestAtOrBefore(timing, slot) === slot;
-  if (isDue) return 'due';
-  return hasDeletedFailure(predecessor, slot) ? 'failed' : 'skipped';
+  if (exclusionAt(predecessor.timing, slot) !== undefined) return 'excluded';
+  return isDue(predecessor, slot) ? 'due' : stateInStatus(predecessor, slot);
 }

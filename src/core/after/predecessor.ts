@@ -1,4 +1,8 @@
-/** A *follower* names its *predecessor* in `minutehand.dev/after`. Its slots wait until the predecessor has succeeded. */
+/**
+ * A *follower* names its *predecessor* in `minutehand.dev/after`. Each slot of the follower *needs* one slot of the
+ * predecessor, and is *held* until a success *releases* it. If `extract` runs at 03:00 and `load` at 04:00, Tuesday's
+ * slot of `load` needs Tuesday's slot of `extract`.
+ */
 
 import type { Member } from '#core/group/members.ts';
 import type { Finding, Schedule, ScheduleKind } from '#core/kind/kind.ts';
@@ -8,19 +12,33 @@ import type { Run } from '#core/run/phase.ts';
 import type { BlockedTarget } from '#core/run/plan.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
+import type { SeenResult } from './result-record.ts';
 
-/** A valid predecessor. */
+/** A valid predecessor, with its slots and runs. */
 export interface PredecessorRuns {
   readonly kind: ScheduleKind;
   readonly schedule: Schedule;
   readonly timing: Timing;
-  /** Includes the excluded slots, because a skipped slot is no success. */
+  /** Includes the excluded slots: if a holiday drops the backup, the migration must not start on yesterday's. */
   readonly slots: Timing;
   readonly runs: () => readonly Run[];
+  /** What earlier ticks have recorded on the follower. */
+  readonly seen?: SeenResult | undefined;
 }
 
-/** The outcome of a slot of a predecessor. The names are a public interface. */
-export type NeededState = 'succeeded' | 'due' | 'running' | 'failed' | 'suspended' | 'excluded' | 'skipped';
+/**
+ * The outcome of a slot of a predecessor. The names are a public interface.
+ * `unconfirmed` means that the status has a later success, which may be that of a run that does not count.
+ */
+export type NeededState =
+  | 'succeeded'
+  | 'due'
+  | 'running'
+  | 'failed'
+  | 'suspended'
+  | 'excluded'
+  | 'skipped'
+  | 'unconfirmed';
 
 /** Why a follower's slot cannot start now. */
 export interface PredecessorHold extends BlockedTarget {
@@ -34,6 +52,7 @@ export interface PredecessorHold extends BlockedTarget {
 export interface Predecessor extends PredecessorName {
   /** Such as `CronJob extract`. */
   readonly label: string;
+  /** The listed object and its kind, if it exists. */
   readonly member: Member | undefined;
   /** Why no wait can end until a manifest changes. */
   readonly problem: Finding | undefined;
@@ -42,14 +61,16 @@ export interface Predecessor extends PredecessorName {
   /** The predecessor's own predecessor. */
   readonly above: () => Predecessor | undefined;
   /** The predecessor's slot that a slot of the follower needs. */
-  readonly needed: (slot: Instant) => Instant | undefined;
+  readonly needed: (followerSlot: Instant) => Instant | undefined;
   /** The time of the success that releases a slot of the follower. */
-  readonly releasedAt: (slot: Instant) => Instant | undefined;
+  readonly releasedAt: (followerSlot: Instant) => Instant | undefined;
+  /** Whether this tick has listed all runs of the predecessor. */
+  readonly areRunsRead: () => boolean;
   /**
    * Returns undefined only if the slot may start.
    * @param next the follower's next slot; a backfill has none
    */
-  readonly holdOf: (slot: Instant, next?: Instant) => PredecessorHold | undefined;
+  readonly holdOf: (followerSlot: Instant, next?: Instant) => PredecessorHold | undefined;
 }
 
 /** Returns the predecessor of a schedule, if it names one. */

@@ -1,4 +1,7 @@
-/** Finds the schedules that another one blocks. Followers may be in other shards, and their slots may not be due yet. */
+/**
+ * Finds the schedules that an unhealthy schedule blocks, so that its alert can name them. If `extract` has failed,
+ * `load` waits for it, and `report` waits for `load`. They may be in other shards, and their slots may not be due yet.
+ */
 
 import type { ConcurrencyGroup } from '#core/group/group.ts';
 import type { Member } from '#core/group/members.ts';
@@ -6,41 +9,41 @@ import { writerOf } from '#core/kind/writer.ts';
 import { objectsOf } from '#core/model/observed.ts';
 import { predecessorNamedBy } from '#core/object/after.ts';
 import { keyOf } from '#core/object/key.ts';
-import { lazy } from '#core/object/memoized.ts';
+import { lazy, memoized } from '#core/object/memoized.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { type Instant, later } from '#core/time/instant.ts';
+import { linkId } from './links.ts';
 import { openPredecessors, type PredecessorInput, scheduleReader } from './open-predecessors.ts';
 
 /**
  * Returns the schedules that wait for a schedule, directly or through others. Nearer ones come first.
  * @param group the concurrency group, if a run of the schedule has it
  */
-export type WaitingLookup = (predecessor: ObjectKey, group?: ConcurrencyGroup) => readonly KubeObject[];
+export type WaitingLookup = (blocker: ObjectKey, group?: ConcurrencyGroup) => readonly KubeObject[];
 
-function idOf({
-  kind,
-  namespace = '',
-  name,
-}: {
-  kind: string;
-  namespace?: string | undefined;
-  name: string;
-}): string {
-  return `${kind}/${namespace}/${name}`;
+/** A schedule that is unhealthy or waiting, and so blocks its own followers. */
+interface Blocker {
+  readonly key: ObjectKey;
+  /** Its slots up to this time are in trouble. Later ones may still succeed as usual. */
+  readonly upTo: Instant;
 }
 
-function followersByPredecessor({
-  kinds,
-  listed,
-  observed,
-}: PredecessorInput): ReadonlyMap<string | undefined, Member[]> {
+/** A follower's slot that cannot start, and the predecessor's slot that it needs. */
+interface HeldSlot {
+  readonly slot: Instant;
+  /** Not set if the predecessor is invalid or unreadable. */
+  readonly needed: Instant | undefined;
+}
+
+function followersByPredecessor(input: PredecessorInput): ReadonlyMap<string | undefined, Member[]> {
+  const { kinds, observed, listed = observed } = input;
   const all = kinds.flatMap((kind) =>
-    objectsOf(listed ?? observed, kind.resource).map(({ object }) => ({ kind, object })),
+    objectsOf(listed, kind.resource).map(({ object }) => ({ kind, object })),
   );
   return Map.groupBy(all, ({ object }) => {
     const named = predecessorNamedBy(object);
-    return named && idOf({ ...named, namespace: object.metadata.namespace });
+    return named && linkId({ ...named, namespace: object.metadata.namespace });
   });
 }
 
@@ -49,43 +52,60 @@ export function openWaiting(input: PredecessorInput): WaitingLookup {
   const followers = lazy(() => followersByPredecessor(input));
   const readSchedule = scheduleReader(input);
   const predecessorOf = openPredecessors(input);
+  const heldSlots = new Map<KubeObject, HeldSlot | undefined>();
 
   /** The slot that a tick would start next: the latest due one, or else the coming one. */
-  function openSlot(follower: Member): Instant | undefined {
-    const read = readSchedule(follower);
+  function slotToStart(member: Member): Instant | undefined {
+    const read = readSchedule(member);
     if (read === undefined || read.schedule.suspended) return undefined;
-    if (writerOf(follower.kind, follower.object, settings).state !== 'ours') return undefined;
+    if (writerOf(member.kind, member.object, settings).state !== 'ours') return undefined;
     const { timing, schedule } = read;
     return latestAtOrBefore(timing, now, schedule.anchor) ?? firstAfter(timing, now);
   }
 
-  /** @param upTo the predecessor's slots after this time may still succeed as usual */
-  function heldSlot(follower: Member, upTo: Instant): Instant | undefined {
-    const slot = openSlot(follower);
-    const hold = slot && predecessorOf(follower.object)?.holdOf(slot);
-    return hold && (hold.needed?.slot ?? upTo) <= upTo ? slot : undefined;
+  function findHeldSlot(follower: Member): HeldSlot | undefined {
+    const predecessor = predecessorOf(follower.object);
+    // A member of a cycle has its own alert.
+    if (predecessor === undefined || predecessor.problem !== undefined) return undefined;
+    const slot = slotToStart(follower);
+    if (slot === undefined) return undefined;
+    const hold = predecessor.holdOf(slot);
+    return hold && { slot, needed: hold.needed?.slot };
   }
 
-  /** A member waits only once its slot is due. */
-  function dueMembers(group: ConcurrencyGroup | undefined): readonly KubeObject[] {
-    if (group === undefined) return [];
+  /**
+   * If `extract` fails at 03:00, the slot of `load` at 04:00 waits, although it is not due yet. A weekly follower that
+   * needs next Sunday's run does not.
+   */
+  function heldFollowers({ key, upTo }: Blocker): readonly (Blocker & Member)[] {
+    const direct = followers().get(linkId(key)) ?? [];
+    return direct.flatMap((follower) => {
+      const held = memoized(heldSlots, follower.object, () => findHeldSlot(follower));
+      if (held === undefined) return [];
+      if (held.needed !== undefined && held.needed > upTo) return [];
+      return { ...follower, key: keyOf(follower.object), upTo: later(now, held.slot) };
+    });
+  }
+
+  /** A member of a group waits only once its slot is due. */
+  function dueMembers(group: ConcurrencyGroup): readonly KubeObject[] {
     const holders = new Set(group.holders().map(({ member }) => member));
     const others = group.members().filter(({ object }) => !holders.has(object));
-    return others.filter((member) => (openSlot(member) ?? Infinity) <= now).map(({ object }) => object);
+    const due = others.filter((member) => (slotToStart(member) ?? Infinity) <= now);
+    return due.map(({ object }) => object);
   }
 
-  return (predecessor, group) => {
-    const waiting = [...dueMembers(group)];
-    // The loop also visits the entries that it adds.
-    const held = new Map([predecessor, ...waiting.map(keyOf)].map((key) => [idOf(key), now]));
-    for (const [id, upTo] of held)
-      for (const follower of followers().get(id) ?? []) {
-        const ownId = idOf(keyOf(follower.object));
-        const slot = held.has(ownId) ? undefined : heldSlot(follower, upTo);
-        if (slot === undefined) continue;
-        held.set(ownId, later(now, slot));
-        waiting.push(follower.object);
-      }
+  return (unhealthy, group) => {
+    const waiting = group === undefined ? [] : [...dueMembers(group)];
+    const keys = [unhealthy, ...waiting.map(keyOf)];
+    // Each follower has one predecessor, so only the schedules that the search starts from can be met twice.
+    const starts = new Set(keys.map(linkId));
+    let blockers: readonly Blocker[] = keys.map((key) => ({ key, upTo: now }));
+    while (blockers.length > 0) {
+      const held = blockers.flatMap(heldFollowers).filter(({ key }) => !starts.has(linkId(key)));
+      waiting.push(...held.map(({ object }) => object));
+      blockers = held;
+    }
     return waiting;
   };
 }

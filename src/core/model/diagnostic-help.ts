@@ -58,6 +58,7 @@ export const DIAGNOSTIC_HELP = {
   HiddenEntry: 'A comment in a calendar contains an entry, which has no effect.',
   HashWithoutNamespace:
     'A calendar uses `H`, but its manifest has no namespace, so the forecast may be wrong.',
+  MixedDayList: 'A list such as `B#1,3` has a calendar day that looks like a business day.',
   MonthWithoutRun: 'One of the next 24 months loses its run of `B#n` or `LW`.',
   RunMovedAcrossNow: "An edit of the holidays skips or repeats this month's run.",
   ForbidWithoutDeadline:

@@ -26,3 +26,8 @@ export function predecessorNamedBy(follower: KubeObject): PredecessorName | unde
   if (name === undefined) return undefined;
   return { kind: kind?.toLowerCase() === 'plan' ? 'Plan' : 'CronJob', name };
 }
+
+/** Such as `CronJob extract`. */
+export function predecessorLabel({ kind, name }: PredecessorName): string {
+  return `${kind} ${name}`;
+}

@@ -2,8 +2,8 @@
 
 import type { Instant } from '#core/time/instant.ts';
 import { type SlotRecord, wasStuck } from '#health/history/records.ts';
+import { HAD_NO_SUCCESS } from '#health/status/follower-slots.ts';
 import { FOR_TOO_LONG } from '#health/status/health.ts';
-import { HAD_NO_SUCCESS } from '#health/status/predecessor-wait.ts';
 import { splitLogs } from '#kubernetes/pods/pod-cause.ts';
 
 /** `stuck` counts the runs that succeeded long after their following slot, because they were stuck. */

@@ -70,6 +70,27 @@ test.each([
   expect(worst).toMatchObject({ reason, message: expect.stringContaining(text) });
 });
 
+test('in a cycle with a follower outside it, each member names only the schedules that have no alert of their own', async () => {
+  const links = { a: 'c', b: 'a', c: 'b', outside: 'a' };
+  const schedules = Object.entries(links).map(([name, after]) => ({ name, after, cron: '0 4 * * *' }));
+  const { stdout } = await commandAt(
+    sketchedStore({ now: '10 04:00', schedules }),
+    '10 04:00',
+    'status -o json',
+  );
+  const rows = JSON.parse(stdout).schedules.map(({ name, reason, message }) => [
+    name,
+    reason,
+    /CronJobs? [^;]* waits? for it/.exec(message)?.[0],
+  ]);
+  expect(rows).toEqual([
+    ['a', 'Misconfigured', 'CronJob outside waits for it'],
+    ['b', 'Misconfigured', undefined],
+    ['c', 'Misconfigured', undefined],
+    ['outside', 'NoScheduler', undefined],
+  ]);
+});
+
 describe.each([false, true])('with lists that are too long to read: %s', (isLarge) => {
   test.each([
     ['no deadline', {}],

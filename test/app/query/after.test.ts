@@ -220,6 +220,11 @@ describe('simulate', () => {
     },
   );
 
+  test('a follower of a predecessor whose runs overlap and are deleted at once starts every night', async () => {
+    const busy = { ...EXTRACT, cron: '*/10 * * * *', spec: { successfulJobsHistoryLimit: 0 } };
+    expect((await simulate('--duration 15m', [busy, { ...LOAD, cron: '5 4 * * *' }])).load.runs).toBe(3);
+  });
+
   test.each([
     ['fails', '--outcome failed', [EXTRACT, LOAD], 0],
     ['is missing', '--outcome succeeded', [LOAD], 0],
@@ -247,6 +252,18 @@ test.each([
   expect([code, started(store)]).toEqual([0, ['load']]);
   expect(stderr.includes('of CronJob extract, which has failed; running it once anyway')).toBe(warns);
 });
+
+test.each([
+  ['failed', true],
+  ['old-slot-is-not-caught-up', false],
+])(
+  'in the situation %s, run says that the held slot still starts after the repair: %s',
+  async (name, says) => {
+    const { stderr } = await inSituation(name, 'run cronjob/load -n shop');
+    const text = `Its slot ${timeOf('10 04:00')} stays due, and still starts once CronJob extract has succeeded`;
+    expect(stderr.includes(text)).toBe(says);
+  },
+);
 
 test.each([
   ['failed', '--from 2027-03-09 --to 2027-03-10', 0, ['load']],

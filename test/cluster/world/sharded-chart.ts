@@ -40,7 +40,11 @@ export const createsRun: RequestTest = ({ method, path }) =>
 export type ShardedChart = Awaited<ReturnType<typeof installShardedChart>>;
 
 /** @param earlier a chart to install first, so that a rollback can return to it */
-export async function installShardedChart(server: ApiServer, earlier?: string) {
+export async function installShardedChart(
+  server: ApiServer,
+  earlier?: string,
+  controllers = ['cronjob', 'job'],
+) {
   async function helm(command: string, ...args: string[]) {
     const place = ['-n', OWN, '--kubeconfig', server.kubeconfig];
     const env = { KUBECACHEDIR: server.folder, HELM_QPS: '500' };
@@ -51,7 +55,7 @@ export async function installShardedChart(server: ApiServer, earlier?: string) {
   const values = [NO_VALIDATION, '--set=image.repository=registry.example/minutehand', '--values=-'];
   await helm('install', earlier ?? CURRENT, '--create-namespace', ...values);
   if (earlier !== undefined) await helm('upgrade', CURRENT, ...values);
-  await server.controllerManager(['cronjob', 'job'], ['--kube-api-qps=200']);
+  await server.controllerManager(controllers, ['--kube-api-qps=200']);
   const headers = { authorization: `Bearer ${await server.tokenFor(OWN, 'minutehand-reconcile')}` };
   const proxy = await faultProxy({ upstream: server.url, tls: { ca: server.ca }, headers });
   const ticker: Ticker = {

@@ -156,7 +156,7 @@ describe('the self-check of SnapshotSchedule changes', () => {
     [
       'recording the next slot on a run',
       () => annotates((one) => ({ ...one, annotations: { 'minutehand.dev/next-slot': 'none' } })),
-      /a next-slot record on another object/,
+      /a record on another object/,
     ],
     [
       'removing another annotation together with a deletion marker',

@@ -151,9 +151,9 @@ const FAULTS: readonly (readonly [rule: string, set: () => ChangeSet, what: RegE
     /was not read/,
   ],
   [
-    'a next-slot record on another schedule',
+    'a record on another schedule',
     () => annotates(anchored(POLICY), { 'minutehand.dev/next-slot': 'none' }),
-    /a next-slot record on another object/,
+    /a record on another object/,
   ],
   ['the same create twice', () => creates((one) => [one, one]), /a second create/],
   [

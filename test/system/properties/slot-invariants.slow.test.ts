@@ -7,7 +7,7 @@ import { History } from './support/slots/history.ts';
 const HISTORIES = IS_LONG ? 100 * RANDOM_FACTOR : 20;
 
 const EXPECTED_EVENTS = [
-  ...['move', 'exclude', 'pause', 'resume', 'outage', 'killed tick', 'slot without a run'],
+  ...['move', 'exclude', 'pause', 'resume', 'outage', 'killed tick', 'expiry', 'slot without a run'],
   ...['tick starts', 'late start', 'backfill starts', 'run starts', 'follower starts'],
 ];
 

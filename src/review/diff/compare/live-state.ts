@@ -1,6 +1,6 @@
-import { NEXT_SLOT_ANNOTATION } from '#core/object/annotations.ts';
+import { AFTER_RESULT_ANNOTATION, NEXT_SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';
-import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import type { Json, JsonObject, KubeObject, Metadata } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import {
   type FieldOwnership,
@@ -13,14 +13,21 @@ import {
   similarItem,
   wasFieldApplied,
 } from './field-ownership.ts';
-import { withNextSlot } from './next-slot.ts';
 
-/** Adds the live object's uid, creation time, next-slot record and status to a manifest. */
+/** Adds the annotations that ticks write, which are not in Git. A declared one wins, as it does in an apply. */
+function withTickRecords(declared: Metadata, live: Metadata): Metadata {
+  const isRecord = (key: string): boolean => key === NEXT_SLOT_ANNOTATION || key === AFTER_RESULT_ANNOTATION;
+  const records = Object.entries(live.annotations ?? {}).filter(([key]) => isRecord(key));
+  if (records.length === 0) return declared;
+  return { ...declared, annotations: { ...Object.fromEntries(records), ...declared.annotations } };
+}
+
+/** Adds the live object's uid, creation time, records and status to a manifest. */
 export function withLiveState({ status: _status, ...declared }: KubeObject, live: KubeObject): KubeObject {
   const { uid, resourceVersion, generation, creationTimestamp, deletionTimestamp } = live.metadata;
   const { managedFields, finalizers } = live.metadata;
   const metadata = {
-    ...withNextSlot(declared.metadata, live.metadata.annotations?.[NEXT_SLOT_ANNOTATION]),
+    ...withTickRecords(declared.metadata, live.metadata),
     ...omitUndefined({ uid, resourceVersion, generation, creationTimestamp, deletionTimestamp }),
     ...omitUndefined({ managedFields, finalizers }),
   };

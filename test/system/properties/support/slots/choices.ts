@@ -44,7 +44,8 @@ export function choicesOf(seed: number) {
       earlier.length === 0
         ? pick('handedOver', 'native', 'plan')
         : pick('handedOver', 'handedOver', 'handedOver', 'plan');
-    const common = { name, type, times: times(type), historyLimit: pick(0, 1, 3, 3), group: '' };
+    const ttlSeconds = type === 'plan' ? undefined : pick(undefined, undefined, 0, 2 * clock.stepSeconds);
+    const common = { name, type, times: times(type), historyLimit: pick(0, 0, 1, 3), ttlSeconds, group: '' };
     if (type === 'native') return common;
     const managed = { ...common, group: pick('', 'db'), ...(percent(40) && exclusions(below(60))) };
     if (type === 'plan') return managed;

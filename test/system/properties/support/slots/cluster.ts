@@ -2,9 +2,10 @@
 
 import type { OpenedStore } from '#app/ports.ts';
 import { keyOf } from '#core/object/key.ts';
-import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { controllerReference } from '#core/object/owner.ts';
+import type { JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
+import { controllerOf, controllerReference } from '#core/object/owner.ts';
 import { KINDS } from '#kinds.ts';
+import { mergePatched } from '#test/fakes/api-server/update.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -25,10 +26,19 @@ interface ClusterOptions {
   readonly onRun: (run: KubeObject) => void;
 }
 
-const WRITES = ['create', 'applyStatus', 'annotate', 'delete', 'removeFinalizers', 'setSpecField'] as const;
+const WRITES = [
+  'create',
+  'mergePatch',
+  'applyStatus',
+  'annotate',
+  'delete',
+  'removeFinalizers',
+  'setSpecField',
+] as const;
 const KILLED = { ok: false, failure: { kind: 'transient', message: 'the tick was killed' } };
+const GONE = { ok: false, failure: { kind: 'notFound', message: 'not found' } };
 /** An apply leaves the annotations that ticks write. */
-const KEPT_ANNOTATION = /\/(next-slot|last-.*|consecutive-failures)$/;
+const KEPT_ANNOTATION = /\/(next-slot|after-result|last-.*|consecutive-failures)$/;
 
 function lifecycleOf({ kind }: KubeObject) {
   return KINDS.find(({ run }) => run.kind === kind).lifecycle;
@@ -87,7 +97,15 @@ export function slotCluster({ manifests, now, isLarge, onRun }: ClusterOptions) 
     return { description: name, take: async () => ({ state: 'taken', lease }) };
   }
 
-  const alive = { ...sized, create };
+  /** Without this verb, ticks would not protect a run from its time to live until its slot is recorded. */
+  async function mergePatch(_type, key: ObjectKey, uid: string, patch: JsonObject) {
+    const named = { kind: key.kind, metadata: { name: key.name } };
+    if (find(named)?.metadata.uid !== uid) return GONE;
+    store.edit(key, (old) => mergePatched(old, patch));
+    return { ok: true, object: find(named) };
+  }
+
+  const alive = { ...sized, create, mergePatch };
   const opened: OpenedStore = { ...alive, openLease, diagnostics: () => [] };
   for (const verb of WRITES) opened[verb] = async (...write) => (mayWrite() ? alive[verb](...write) : KILLED);
 
@@ -98,6 +116,9 @@ export function slotCluster({ manifests, now, isLarge, onRun }: ClusterOptions) 
   return {
     patchStatus,
     exists: (run: KubeObject): boolean => find(run)?.metadata.uid === run.metadata.uid,
+    /** Ticks raise the time to live of a run until its slot is recorded. */
+    ttlOf: (run: KubeObject): number | undefined => find(run)?.spec.ttlSecondsAfterFinished,
+    isControlled: (run: KubeObject): boolean => controllerOf(find(run)) !== undefined,
     remove: (run: KubeObject): void => store.remove(keyOf(run)),
 
     /** Simulates ticks that would have changed nothing. */

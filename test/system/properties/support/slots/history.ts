@@ -41,6 +41,7 @@ export class History {
   private readonly cluster: ReturnType<typeof slotCluster>;
   private readonly shards: readonly string[][];
   private active: ActiveRun[] = [];
+  private finished: ActiveRun[] = [];
   private step = 0;
   private second = 0;
   private actor: Actor = 'tick';
@@ -85,6 +86,7 @@ export class History {
       if (this.step >= BUSY_STEPS) this.resume();
       this.second = SECOND.end;
       this.finishRuns();
+      this.deleteExpiredRuns();
     }
     this.step = LAST_STEP;
     await this.checkHistory();
@@ -163,6 +165,7 @@ export class History {
     const isBeforeRelease = this.previousTick < secondsAt(this.ledger.clock, this.outageEnd);
     const kill =
       this.step < BUSY_STEPS && percent(15) ? { afterWrites: below(8), isBeforeRelease } : undefined;
+    const existing = this.ledger.runs.filter((run) => run.exists());
     let wasKilled = false;
     for (const shard of this.shards) {
       const result = await this.command('tick', [...TICK, ...shard], kill);
@@ -173,6 +176,7 @@ export class History {
       this.note('killed tick', `after ${kill.afterWrites} writes`);
       return false;
     }
+    for (const run of existing) run.seenAt = this.now;
     confirmSlots(this.ledger, this.previousTick);
     this.previousTick = this.now;
     this.edited.clear();
@@ -237,16 +241,27 @@ export class History {
   private finishRuns(): void {
     const ending = this.active.filter(({ lastStep }) => lastStep <= this.step);
     this.active = this.active.filter((one) => !ending.includes(one));
+    this.finished.push(...ending);
     for (const { object, run } of ending) {
       const hasSucceeded = this.choose.percent(80);
       run.ended = { at: this.now, hasSucceeded };
       this.cluster.finish(object, hasSucceeded);
       this.note(hasSucceeded ? 'success' : 'failure', `${run.name} ${run.slot && utcText(run.slot)}`);
       const sketch = this.ledger.sketches.get(run.name);
-      if (sketch.type !== 'native') continue;
+      if (sketch.type === 'plan' || !this.cluster.isControlled(object)) continue;
+      // The CronJob controller does this for a suspended CronJob too.
       const cronJob = manifestOf(this.ledger.clock, sketch);
       if (hasSucceeded) this.cluster.patchStatus(cronJob, { lastSuccessfulTime: utcText(this.now) });
-      if (sketch.historyLimit === 0) this.cluster.remove(object);
+      if (sketch.type === 'native' && sketch.historyLimit === 0) this.cluster.remove(object);
+    }
+  }
+
+  private deleteExpiredRuns(): void {
+    this.finished = this.finished.filter(({ run }) => run.exists());
+    for (const { object, run } of this.finished) {
+      if (run.ended.at + (this.cluster.ttlOf(object) ?? Infinity) > this.now) continue;
+      this.cluster.remove(object);
+      this.note('expiry', `${run.name} ${run.slot && utcText(run.slot)}`);
     }
   }
 

@@ -16,6 +16,8 @@ export interface Start {
 
 export interface TrueRun extends Start {
   readonly exists: () => boolean;
+  /** The last complete tick that began while the run existed. */
+  seenAt?: number;
   ended?: { readonly at: number; readonly hasSucceeded: boolean };
 }
 
@@ -65,7 +67,8 @@ function overlapsInGroup({ sketches, runs }: Ledger, { name }: Start): boolean {
 
 /**
  * 4. When a follower's slot starts, a run of its predecessor has succeeded since the needed slot. That run is for that slot
- * or a later one, was started by hand since, or has been deleted.
+ * or a later one, or was started by hand since. Any other run passes for it only if it was deleted before a tick could
+ * see it, at or after the needed slot.
  */
 function overtakesPredecessor(ledger: Ledger, { name, slot }: Start): boolean {
   const { clock, sketches } = ledger;
@@ -79,7 +82,8 @@ function overtakesPredecessor(ledger: Ledger, { name, slot }: Start): boolean {
   const successes = runsOf(ledger, predecessor.name).filter(
     ({ ended }) => ended?.hasSucceeded && ended.at >= needed,
   );
-  return !successes.some((run) => (run.slot ?? run.at) >= needed || !run.exists());
+  const isUnseen = (run: TrueRun): boolean => !run.exists() && (run.seenAt ?? 0) < needed;
+  return !successes.some((run) => (run.slot ?? run.at) >= needed || isUnseen(run));
 }
 
 /**

@@ -28,10 +28,13 @@ export interface Sketch {
   readonly group: string;
   readonly deadlineSeconds?: number | undefined;
   readonly historyLimit: number;
+  /** The time to live of its Jobs. A Plan has none. */
+  readonly ttlSeconds?: number | undefined;
   /** As in the annotation. */
   readonly after?: string | undefined;
 }
 
+const POD = { spec: { restartPolicy: 'Never', containers: [{ name: 'main', image: 'app:1' }] } };
 const DAY_MS = 86_400_000;
 const localTimes = new Map<string, string>();
 const formats = new Map<string, Intl.DateTimeFormat>();
@@ -124,13 +127,16 @@ function annotationsOf({ type, times, freeze, holiday, paused, after }: Sketch):
 }
 
 export function manifestOf(clock: Clock, sketch: Sketch): KubeObject {
-  const { name, type, times, group, deadlineSeconds, historyLimit } = sketch;
+  const { name, type, times, group, deadlineSeconds, historyLimit, ttlSeconds } = sketch;
   const isPlan = type === 'plan';
   const expression = type === 'native' ? expressionOf(times) : '0 12 1 1 *';
   const cronJobSpec = {
     timeZone: clock.zone,
     successfulJobsHistoryLimit: historyLimit,
     failedJobsHistoryLimit: historyLimit,
+    ...(ttlSeconds !== undefined && {
+      jobTemplate: { spec: { ttlSecondsAfterFinished: ttlSeconds, template: POD } },
+    }),
     ...(deadlineSeconds && { startingDeadlineSeconds: deadlineSeconds }),
   };
   const member = {

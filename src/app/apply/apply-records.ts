@@ -1,4 +1,7 @@
+/** Writes the annotations in which ticks keep what a schedule's status has no field for. */
+
 import type { ScheduleChanges } from '#core/change/change-set.ts';
+import { isAfterResultChange } from '#core/decide/after-result-change.ts';
 import { nextSlotChange } from '#core/decide/next-slot-change.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
@@ -40,5 +43,14 @@ export async function applyNextSlot(
     return;
   }
   if (skipIfStopped(progress, change)) return;
+  recordWrite(progress, change, await writeRecord(progress.store, entry.kind, change));
+}
+
+/** Writes what this tick has seen of a follower's predecessor. */
+export async function applyAfterResult(progress: Progress, { key, changes }: ScheduleChanges): Promise<void> {
+  const change = changes.find(isAfterResultChange);
+  if (change?.verb !== 'annotate') return;
+  const entry = decidedEntry(progress.reconciliation, key);
+  if (entry === undefined || skipIfStopped(progress, change)) return;
   recordWrite(progress, change, await writeRecord(progress.store, entry.kind, change));
 }
