@@ -169,7 +169,7 @@ function wouldKeepRun({ schedule }: Entry, slot: Instant, records: readonly Slot
  * history, or if the schedule was paused or edited since.
  */
 function isPassedOver(
-  { handled = instant(0), next }: RunSeries,
+  { handled = instant(0), next, previous }: RunSeries,
   entry: Entry,
   { applied, context }: Assessed,
   slot: Instant,
@@ -182,7 +182,9 @@ function isPassedOver(
   // The slot was still due when the outage began, or became due in it.
   const { first = Infinity, last = 0 } = applied?.withoutTicks ?? {};
   const metOutage = slot <= last && (next(slot) ?? Infinity) >= first;
-  return (slot < handled && metOutage) || wouldKeepRun(entry, slot, records);
+  // An edit has removed the slot while it was due, and ticks have gone on to a later one.
+  const wasRemoved = (previous(slot) ?? slot) !== slot;
+  return (slot < handled && (metOutage || wasRemoved)) || wouldKeepRun(entry, slot, records);
 }
 
 /** Gives a cause to a slot that ticks have not started, if nothing more specific is known. */
