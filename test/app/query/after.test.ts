@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { withLiveState } from '#review/diff/compare/live-state.ts';
 import {
   commandAt,
   SITUATIONS,
@@ -187,6 +188,13 @@ describe('diff', () => {
     const [{ merge, first: link }] = json.schedules;
     expect([Boolean(merge.holds), merge.noLongerFires]).toEqual([true, undefined]);
     expect(link).toEqual({ after: { kind: 'CronJob', name: 'extract' } });
+  });
+
+  test('the live record of a follower reaches its manifest, so an ignored success does not seem to release it', () => {
+    const record = 'uid 2027-03-10T03:00:00Z ignored';
+    const [live] = sketchedObjects([{ ...LOAD, annotations: { 'after-result': record } }]);
+    const [declared] = manifestsOf([LOAD]);
+    expect(withLiveState(declared, live).metadata.annotations).toEqual(live.metadata.annotations);
   });
 });
 
