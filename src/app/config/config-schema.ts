@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import type { Registry } from '#app/ports.ts';
 import { typeId } from '#core/model/observed.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
+import { HOUR } from '#core/time/units.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { dnsLabelProblem } from '#kubernetes/api/metadata.ts';
 import { quoted } from '#kubernetes/api/shown-value.ts';
@@ -24,7 +25,7 @@ export const MODES = ['manage', 'observe', 'off'] as const;
 /** The notification state of all sinks must fit into one annotation. */
 const MAX_SINKS = 20;
 /** Longer waits make no sense for a tick that runs every minute. */
-const MAX_WAIT_SECONDS = 3600;
+const MAX_WAIT_SECONDS = HOUR;
 
 /** A problem with a setting. The message is the setting's name followed by `what`. */
 export interface SettingProblem {

@@ -1,5 +1,6 @@
 import type { Shard } from '#core/reconcile/shard.ts';
 import { parseDuration } from '#core/time/duration.ts';
+import { DAY } from '#core/time/units.ts';
 import { parseLabelSelector } from '#kubernetes/api/label-selector.ts';
 import { dnsLabelProblem } from '#kubernetes/api/metadata.ts';
 
@@ -11,7 +12,6 @@ const MAX_SECONDS = 315_360_000;
 export const MAX_COUNT = 1_000_000;
 /** The number of shards is limited because each shard lists the whole cluster. */
 const MAX_SHARDS = 100;
-const DAY = 86_400;
 const MAX_WINDOW_SECONDS = 92 * DAY;
 
 // The error messages of these parsers are appended to the flag or setting and its value.

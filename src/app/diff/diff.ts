@@ -16,6 +16,7 @@ import { keyId } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { EVENT, isOfType, type ResourceType } from '#core/object/resource.ts';
 import { instant } from '#core/time/instant.ts';
+import { WEEK } from '#core/time/units.ts';
 import { compareSides } from '#review/diff/compare/compare.ts';
 import type { DeletedObject } from '#review/diff/compare/deleted-objects.ts';
 import type { ComparedSide } from '#review/diff/compare/lookup.ts';
@@ -83,7 +84,7 @@ export async function diff(
 ): Promise<DiffResult> {
   const request = await loadDiffRequest(ports, baseSource, options);
   const { read, now, statuses } = request;
-  const { windowSeconds = 7 * 86_400 } = options;
+  const { windowSeconds = WEEK } = options;
   const types = typesOf(read.kinds, read.drivers);
   const repository =
     headSource.kind === 'repository' ? await repositorySides(baseSource, headSource, request) : undefined;

@@ -13,6 +13,7 @@ import { distinctBy } from '#core/object/distinct.ts';
 import { keyId } from '#core/object/key.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import { droppedRunWarnings } from '#explain/simulation/dropped-runs.ts';
 import type { Durations } from '#explain/simulation/duration.ts';
 import type { IndexRange, PartRule, PodResultRules } from '#explain/simulation/orders/pod-results.ts';
@@ -130,7 +131,7 @@ async function runTicks(
   durations: Durations,
   options: SimulateOptions,
 ): Promise<Simulation> {
-  const { windowSeconds = 30 * 86_400, outcome = 'succeeded', tickOffsetSeconds = 0, pods = [] } = options;
+  const { windowSeconds = 30 * DAY, outcome = 'succeeded', tickOffsetSeconds = 0, pods = [] } = options;
   const { tick, now, kinds, settings } = evaluation;
   const played = ordersToSimulate(evaluation, { rules: pods, outcome, seconds: durations.assumedSeconds });
   const counts =

@@ -4,6 +4,7 @@ import type { UseCaseResult } from '#app/result.ts';
 import { resultStatusOfReads } from '#app/tick/tick.ts';
 import { keyId } from '#core/object/key.ts';
 import { instant } from '#core/time/instant.ts';
+import { WEEK } from '#core/time/units.ts';
 import { startOfDay } from '#explain/timeline/days.ts';
 import { toTimelineDocument } from '#explain/timeline/document.ts';
 import { type Timeline, timelineOf } from '#explain/timeline/timeline.ts';
@@ -32,7 +33,7 @@ export interface TimelineResult extends UseCaseResult<ReturnType<typeof toTimeli
 
 /** Lays out past and future slots on a calendar. */
 export async function timeline(call: Call<TimelineOptions>): Promise<TimelineResult> {
-  const { start, windowSeconds = 7 * 86_400, timeZone = 'UTC' } = call.options;
+  const { start, windowSeconds = WEEK, timeZone = 'UTC' } = call.options;
   const zone = openDisplayZone(timeZone);
   return withAllSchedules({ ...call, readsHistory: true }, async (evaluation, changeSet) => {
     const { tick } = evaluation;

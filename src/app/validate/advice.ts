@@ -10,10 +10,10 @@ import { diagnosticOf } from '#core/reconcile/reconcile.ts';
 import { countBits } from '#core/slot/bits.ts';
 import { listed, plural } from '#core/text/plural.ts';
 import { instant } from '#core/time/instant.ts';
+import { LEAP_YEAR } from '#core/time/units.ts';
 import { lostRunNotes, mixedDayNotes } from './calendar-findings.ts';
 import { type CheckContext, forecastEntryOf, kindOf } from './check-object.ts';
 
-const YEAR = 366 * 86_400;
 const MAX_NAMED = 5;
 
 /** The safe rule changes only expressions with one fixed hour and minute. */
@@ -38,7 +38,7 @@ function clockAdvice(triggers: readonly CompiledTrigger[], { now }: CheckContext
     .flatMap(splitLines)
     .filter(({ compiled }) => countBits(compiled.fields.hours) < 24)
     .flatMap((trigger) =>
-      triggerDstNotes([trigger], now, instant(now + YEAR))
+      triggerDstNotes([trigger], now, instant(now + LEAP_YEAR))
         .filter(({ effect }) => effect === 'skipped' || effect === 'doubled')
         .map(
           ({ what, effect }): Finding => ({

@@ -16,16 +16,14 @@ import { enumerateSlots, firstAfter, latestAtOrBefore } from '#core/slot/search.
 import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { formatDuration, parseDuration } from '#core/time/duration.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { HOUR, LEAP_YEAR, TICK_SECONDS } from '#core/time/units.ts';
 import { type CheckContext, kindOf } from './check-object.ts';
 
 type Context = Pick<CheckContext, 'kinds' | 'settings' | 'referents' | 'now'>;
 
-const ASSUMED_RUN_SECONDS = 3600;
-/** A group starts one run in each tick, however short the runs are. */
-const TICK_SECONDS = 60;
+const ASSUMED_RUN_SECONDS = HOUR;
 /** Enough for a daily member to meet a monthly one. */
 const CHECKED_SLOTS = 32;
-const YEAR = 366 * 86_400;
 
 interface Member {
   readonly source: SourcedObject;
@@ -55,6 +53,7 @@ function runSeconds({ source: { object }, timing }: Member, slot: Instant): numb
   const limit = valueAt(object.spec ?? {}, ['jobTemplate', 'spec', 'activeDeadlineSeconds']);
   const interval = (firstAfter(timing, slot) ?? Infinity) - slot;
   const assumed = Math.min(ASSUMED_RUN_SECONDS, typeof limit === 'number' ? limit : Infinity, interval);
+  // A group starts one run in each tick, however short the runs are.
   return Math.ceil((declared ?? assumed) / TICK_SECONDS) * TICK_SECONDS;
 }
 
@@ -74,7 +73,7 @@ function findHolder(member: Member, group: readonly Member[], now: Instant): Mem
   const { timing, deadlineSeconds } = member;
   if (deadlineSeconds === undefined) return undefined;
   const others = group.filter((other) => other !== member);
-  for (const slot of enumerateSlots(timing, now, instant(now + YEAR), CHECKED_SLOTS)) {
+  for (const slot of enumerateSlots(timing, now, instant(now + LEAP_YEAR), CHECKED_SLOTS)) {
     // The next slot would replace this one anyway.
     if ((firstAfter(timing, slot) ?? Infinity) <= slot + deadlineSeconds) continue;
     const holder = holderPastDeadline(slot, deadlineSeconds, others);

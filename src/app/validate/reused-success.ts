@@ -8,11 +8,8 @@ import { neededSlot } from '#core/after/predecessor-runs.ts';
 import { countBetween, firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { HOUR, LEAP_YEAR, WEEK } from '#core/time/units.ts';
 
-const HOUR = 3600;
-const DAY = 24 * HOUR;
-const WEEK = 7 * DAY;
-const YEAR = 366 * DAY;
 /** A daily follower has one more slot in the hour that a clock change repeats. */
 const MAX_DAILY_SLOTS = 368;
 /** A success of this age belongs to an earlier day. The second slot of a repeated hour has a younger one. */
@@ -30,7 +27,7 @@ export interface Reuse {
 function slotsOfYear(timing: Timing, now: Instant): readonly Instant[] | undefined {
   const slots: Instant[] = [];
   let slot = firstAfter(timing, now);
-  while (slot !== undefined && slot <= now + YEAR) {
+  while (slot !== undefined && slot <= now + LEAP_YEAR) {
     if (slots.length === MAX_DAILY_SLOTS) return undefined;
     slots.push(slot);
     slot = firstAfter(timing, slot);
@@ -59,7 +56,7 @@ export function findReuses(predecessor: PredecessorRuns, follower: Timing, now: 
     ({ slot, needed }, index) => needed === pairs[index - 1]?.needed && slot - needed >= OLD_SECONDS,
   );
   if (reuses.length === 0) return [];
-  const predecessorSlots = countBetween(predecessor.slots, now, instant(now + YEAR), slots.length);
+  const predecessorSlots = countBetween(predecessor.slots, now, instant(now + LEAP_YEAR), slots.length);
   if (predecessorSlots < MIN_SLOT_SHARE * slots.length) return [];
   const isWeekly = reuses.some((earlier) => reuses.some((later) => areWeekApart(earlier, later)));
   return isWeekly ? [] : reuses;

@@ -2,6 +2,7 @@ import { slotFromMinuteName } from '#core/kind/run-fields.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { YEAR } from '#core/time/units.ts';
 import { BACKFILL_ANNOTATION } from './annotations.ts';
 import type { ReadyBackup } from './plan-backups.ts';
 import { PLAN } from './resources.ts';
@@ -13,8 +14,6 @@ export function scheduledSlotOf(backupJob: KubeObject): Instant | undefined {
   if (owner?.kind !== PLAN.kind || annotations?.[BACKFILL_ANNOTATION] !== undefined) return undefined;
   return slotFromMinuteName(name, owner.name);
 }
-
-const YEAR = 365 * 86_400;
 
 /**
  * Whether the Backup is named after a slot, in minutes since 1970. Only its name survives an import, which may add

@@ -7,6 +7,7 @@ import { withoutUndo } from '#backups/restore/undo-backup.ts';
 import { isRecovered, wasTakenHere } from '#backups/storage/origin.ts';
 import { concurrentWriters } from '#backups/storage/writers.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import { type Acceptance, COMPARISONS, type Comparison } from './comparisons.ts';
 
 export interface DataLoss {
@@ -37,7 +38,7 @@ export interface LossContext extends Acceptance {
   readonly now: Instant;
 }
 
-const DIP_SECONDS = 30 * 86_400;
+const DIP_SECONDS = 30 * DAY;
 
 /** Whether a halving healed long ago. A severe loss never lapses, because a wiped application that refills looks healed. */
 export function hasLapsed({ isSevere, recovery }: DataLoss, now: Instant): boolean {

@@ -10,9 +10,10 @@ import type { BackupProblem, RestoreInquiry } from '#core/kind/restore-evidence.
 import type { KubeObject } from '#core/object/object.ts';
 import { plural } from '#core/text/plural.ts';
 import { type Instant, instant, latestOf, parseInstant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 
 /** How long a deletion may take. With many Backups, only the hourly sweeps start deletions. */
-const DELETION_SECONDS = 2 * 3600;
+const DELETION_SECONDS = 2 * HOUR;
 
 function stalledDeletion(
   backup: KubeObject,

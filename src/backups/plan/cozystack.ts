@@ -13,6 +13,7 @@ import { firstAfter } from '#core/slot/search.ts';
 import { withoutLowerBound } from '#core/slot/timing.ts';
 import { parseGoDuration } from '#core/time/duration.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import { type PlanSchedule, timingOf } from './schema.ts';
 
 export const COZYSTACK = 'the Cozystack backup controller';
@@ -22,7 +23,7 @@ export const COZYSTACK_WINDOW_SECONDS = 300;
 
 const CONDITION = 'OtherScheduler';
 /** The condition lasts at least this long, so that it does not flap while the two schedulers take turns. */
-const CONDITION_SECONDS = 3600;
+const CONDITION_SECONDS = HOUR;
 const CHOOSE_ONE = 'set backupPlan: observe, or stop that controller; see docs/guides/handover.md';
 
 /** Cozystack ignores the type, and accepts `@every`. */

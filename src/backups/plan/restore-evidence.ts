@@ -30,6 +30,7 @@ import { memberAt, textMember } from '#core/object/value-at.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { DAY, HOUR } from '#core/time/units.ts';
 import { blockedRetention } from './blocked-retention.ts';
 import { lossEvidence } from './loss-evidence.ts';
 import { stalledRestore } from './stalled-restore.ts';
@@ -42,7 +43,7 @@ import {
 } from './storage-problems.ts';
 
 /** After this time, a failed restore is only a warning. */
-const RESTORE_ALARM_SECONDS = 86_400;
+const RESTORE_ALARM_SECONDS = DAY;
 
 /**
  * Reports a Plan that has succeeded but has no Ready Backup. Backups without a Plan count, because some drivers
@@ -109,7 +110,7 @@ function failedRestore(
 }
 
 /** How late a restore test may be, in seconds. With many Backups, a test of an imported one waits for a sweep. */
-const TOLERANCE = 2 * 3600;
+const TOLERANCE = 2 * HOUR;
 
 /** Returns the test of the newest tested Backup, or a later failed test of an older Backup. */
 function decidingTest(backups: readonly ReadyBackup[]): Verification | undefined {

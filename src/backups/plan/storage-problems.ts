@@ -15,8 +15,7 @@ import { plural } from '#core/text/plural.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
-
-const DAY = 86_400;
+import { DAY } from '#core/time/units.ts';
 
 /** Reports the newest Backup if it is lost, or if nothing has seen its artifact for a day. */
 export function storageProblem(

@@ -20,6 +20,7 @@ import { clashingBackups, concurrentWriters, NO_WRITER } from '#backups/storage/
 import { distinctBy } from '#core/object/distinct.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import { compareRestorePoints, type RestorePoint, restorePointOf } from './restore-point.ts';
 import { isUndoBackup } from './undo-backup.ts';
 
@@ -74,7 +75,7 @@ function whyNotReady({ object, application, phase }: RestorePoint, plan: KubeObj
 }
 
 /** A weekly Plan's previous Backup is no older than this. A longer gap is what retention has left of many Backups. */
-const ONE_STEP_SECONDS = 8 * 86_400;
+const ONE_STEP_SECONDS = 8 * DAY;
 
 function isMuchNewer({ backup }: BackupVerdict, best: ReadyBackup): boolean {
   return backup.takenAt - best.takenAt > ONE_STEP_SECONDS;

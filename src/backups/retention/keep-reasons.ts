@@ -13,11 +13,10 @@ import { seriesAcrossRenames } from '#backups/data-loss/earlier-applications.ts'
 import { isUndoBackup } from '#backups/restore/undo-backup.ts';
 import { isBeingChecked } from '#backups/storage/artifact-state.ts';
 import { type GfsRule, keptByGfs } from '#core/run/gfs.ts';
+import { WEEK } from '#core/time/units.ts';
 import { isPinnedBackup, isUnderRetention, isUsableBackup, replacementsOf } from './protected-backups.ts';
 import { safeDeletions } from './thinning.ts';
 import { type BackupTrust, type KeepReason, VERDICTS } from './verdict-codes.ts';
-
-const WEEK = 7 * 86_400;
 
 export interface KeepContext extends LossContext {
   readonly rule: GfsRule | undefined;

@@ -5,11 +5,12 @@ import type { Referents } from '#core/model/referents.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import { isLost, type StorageCheck } from './artifact-state.ts';
 
 /** Checks are due after 20 hours, which leaves time within a day for retries and hourly sweeps. */
-const CHECK_AFTER = 20 * 3600;
-const RETRY_AFTER = 3600;
+const CHECK_AFTER = 20 * HOUR;
+const RETRY_AFTER = HOUR;
 
 /** Backups with the same key are in the same storage and use the same Secrets, so one pod can read them all. */
 export function storageKey({ strategy, object }: RestorePoint): string {

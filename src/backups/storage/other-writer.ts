@@ -5,9 +5,10 @@ import { canonicalJson } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 
 /** A daily writer's next record is stored within one day, and seen within another. */
-const LIVE_SECONDS = 2 * 86_400;
+const LIVE_SECONDS = 2 * DAY;
 
 /** Another cluster that has stored a Backup in the same directory after this cluster did. The name can be empty. */
 export const OtherWriter = z.object({ id: z.string(), name: z.string(), at: StoredTime });

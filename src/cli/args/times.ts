@@ -5,11 +5,11 @@ import { type Notice, notice } from '#app/result.ts';
 import { lazy } from '#core/object/memoized.ts';
 import { shellQuote } from '#core/text/shell-quote.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import { offsetAt, openZone, type Zone } from '#core/time/zone.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { MONTHS, momentText, weekdayOf } from '#render/text/moment-text.ts';
 
-const DAY = 86_400;
 const EXAMPLES = '2026-11-29, "2026-11-29 03:00", 2026-11-29T03:00:00Z or "2h ago"';
 const RELATIVE = /^(?<ahead>in |\+)?(?<span>(?:\d+ ?(?:min|[wdhms]) ?)+?)(?<ago> ago)?$/;
 const CALENDAR_DAY = /\b(\d\d?) ([A-Z][a-z]{2}) (\d{4})\b/;

@@ -19,6 +19,7 @@ import { type GivenTime, looksLikeTime, readAnyTime } from '#cli/args/times.ts';
 import { type Context, defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import { presentResult } from '#cli/output/present.ts';
 import { startProgress } from '#cli/output/progress.ts';
+import { DAY } from '#core/time/units.ts';
 import { simulationText } from '#explain/render/simulation/simulation-text.ts';
 
 /** The value of --from: a start time or a capture file. */
@@ -27,7 +28,7 @@ function readStart(text: string): GivenTime | string {
 }
 
 /** Two years, including a leap day. */
-const MAX_SECONDS = 731 * 86_400;
+const MAX_SECONDS = 731 * DAY;
 
 function readPeriod(text: string): number {
   const seconds = readPositiveDuration(text);
@@ -108,7 +109,7 @@ jitter depends on a UID that is not assigned yet, the slots are only an example.
       throw invalidOptions('--now cannot be used with a time in --from');
     const flags = typeof from === 'string' ? { ...given, from } : given;
     const { outcome } = flags;
-    const days = (seconds: number): number => Math.floor(seconds / 86_400);
+    const days = (seconds: number): number => Math.floor(seconds / DAY);
     const progress = startProgress(io, (done, total) => `simulated ${days(done)} of ${days(total)} days`);
     const call = callOf(io, flags);
     const options = {

@@ -16,6 +16,7 @@ import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import { present } from '#cli/output/present.ts';
 import type { Renderers } from '#cli/output/reports.ts';
 import { textOptions } from '#cli/output/style.ts';
+import { DAY } from '#core/time/units.ts';
 import { timelineText } from '#explain/render/timeline/timeline-text.ts';
 import { toJson } from '#render/text/json.ts';
 
@@ -24,7 +25,7 @@ const MAX_DAYS = 35;
 
 function readWindow(text: string): number {
   const seconds = readPositiveDuration(text);
-  if (seconds > MAX_DAYS * 86_400) throw new Error(`is too long: the maximum is ${MAX_DAYS}d`);
+  if (seconds > MAX_DAYS * DAY) throw new Error(`is too long: the maximum is ${MAX_DAYS}d`);
   return seconds;
 }
 

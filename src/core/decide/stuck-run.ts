@@ -9,9 +9,10 @@ import { withoutLowerBound } from '#core/slot/timing.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { type Instant, later } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 
 /** How long a run may be pending, terminating or past its schedule's next slot. */
-export const STUCK_SECONDS = 3600;
+export const STUCK_SECONDS = HOUR;
 
 /** A short run may take this much longer than three times its predecessors. */
 const SLACK_SECONDS = 1800;

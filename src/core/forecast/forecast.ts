@@ -7,6 +7,7 @@ import type { ResourceType } from '#core/object/resource.ts';
 import { baseSlotOf } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import { formatLocal, offsetAt, type Zone } from '#core/time/zone.ts';
 import { type EntryList, triggersOf } from './entries.ts';
 import { type CompiledTrigger, mergedSlots, type TriggerSlot, triggerDstNotes } from './triggers.ts';
@@ -32,8 +33,6 @@ export interface ForecastWindow {
   /** No slot later than this. */
   readonly upTo?: Instant;
 }
-
-const DAY = 86_400;
 
 /** Returns the slots strictly after an instant, in order, within the window. */
 export function forecast(

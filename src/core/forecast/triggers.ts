@@ -7,6 +7,7 @@ import { type SlotRange, spansAfter } from '#core/slot/range.ts';
 import { countBetween, firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import { transitionsBetween } from '#core/time/zone.ts';
 export interface CompiledTrigger extends Trigger {
   readonly compiled: Timing;
@@ -22,8 +23,6 @@ export interface TriggerSlot {
   readonly until?: Instant;
   readonly triggers: readonly CompiledTrigger[];
 }
-
-const DAY = 86_400;
 
 /** Returns the five fields that say when the trigger fires, or undefined if it gets no words. */
 export function plainTriggerExpression({

@@ -11,6 +11,7 @@ import { keyOf } from '#core/object/key.ts';
 import { labelValue } from '#core/object/label-value.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
+import { HOUR } from '#core/time/units.ts';
 import type { Decision, Schedule, ScheduleKind } from './kind.ts';
 
 interface Subject {
@@ -56,7 +57,7 @@ export function asUnrecorded(run: KubeObject, subject: Subject): KubeObject {
 }
 
 /** Long enough for a later tick to record the slot, if this one is killed. */
-const PROVISIONAL_TTL_SECONDS = 3600;
+const PROVISIONAL_TTL_SECONDS = HOUR;
 
 /**
  * Gives an unrecorded run a time to live, for a policy that requires one. `markRecordedPatch` restores the template's.

@@ -1,6 +1,7 @@
 /** Long gaps in the ticks, and which of them are the routine stops of a cluster that sleeps at night or at weekends. */
 
 import type { Instant } from '#core/time/instant.ts';
+import { DAY, HOUR } from '#core/time/units.ts';
 
 /** The minutes from `from` up to, but not including, `to` had no completed tick. */
 export interface Gap {
@@ -8,8 +9,6 @@ export interface Gap {
   readonly to: Instant;
 }
 
-const HOUR = 3600;
-const DAY = 86_400;
 /** A weekend's stop repeats after seven days. */
 const REPEAT_SECONDS = 8 * DAY;
 const SAME_TIME_SECONDS = 2 * HOUR;

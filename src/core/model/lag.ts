@@ -1,4 +1,5 @@
 import { type Instant, instant } from '#core/time/instant.ts';
+import { MINUTE } from '#core/time/units.ts';
 import { type Gap, withLatestGap } from './gap.ts';
 
 /** A range of minutes, identified by their start times. */
@@ -20,8 +21,6 @@ export interface Lag {
   /** The recent long gaps, including one that this tick ends. Oldest first. */
   readonly gaps?: readonly Gap[];
 }
-
-const MINUTE = 60;
 
 /**
  * Measures the gap since the last completed tick.

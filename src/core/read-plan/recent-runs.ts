@@ -9,9 +9,10 @@ import type { KubeObject } from '#core/object/object.ts';
 import { isFire } from '#core/reconcile/budget.ts';
 import type { Run } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import { FRESH_SECONDS, namespaceOf } from './reading.ts';
 
-const SWEEP_SECONDS = 3600;
+const SWEEP_SECONDS = HOUR;
 /** A scan keeps at most this many runs beyond the history limits, but at least `MIN_SURPLUS` per schedule. */
 const MAX_SURPLUS = 2000;
 const MIN_SURPLUS = 20;

@@ -1,6 +1,7 @@
 import { compareText } from '#core/object/key.ts';
 import { monthOfDay } from '#core/time/civil.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { DAY, HOUR } from '#core/time/units.ts';
 
 /** The number of runs or periods to keep per bucket. Defaults to 0. */
 export interface GfsRule {
@@ -28,12 +29,12 @@ interface Bucket {
 }
 
 function dayOf(item: GfsItem): number {
-  return Math.floor(item.endedAt / 86_400);
+  return Math.floor(item.endedAt / DAY);
 }
 
 const BUCKETS: readonly Bucket[] = [
   { name: 'latest', limit: 'keepLatest', periodOf: (_item, index) => -index },
-  { name: 'hourly', limit: 'keepHourly', periodOf: (item) => Math.floor(item.endedAt / 3600) },
+  { name: 'hourly', limit: 'keepHourly', periodOf: (item) => Math.floor(item.endedAt / HOUR) },
   { name: 'daily', limit: 'keepDaily', periodOf: dayOf },
   // Weeks start on Monday, and day -3 was a Monday.
   { name: 'weekly', limit: 'keepWeekly', periodOf: (item) => Math.floor((dayOf(item) + 3) / 7) },

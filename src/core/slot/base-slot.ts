@@ -1,3 +1,4 @@
+import { HOUR } from '#core/time/units.ts';
 import { segmentAt, spanAt, type ZoneSpan } from '#core/time/zone-span.ts';
 import { minutesByRule, movesOutOfGap } from './calendar/clock-changes.ts';
 import { countInSet, nextInSet, previousInSet } from './calendar/minute-set.ts';
@@ -37,7 +38,7 @@ export const FIRST_INSTANT = -62_135_596_800;
 export const END_OF_TIME = 253_402_300_800;
 
 /** The largest UTC offset that any time zone has had, rounded up, in seconds. */
-const REACH = 16 * 3600;
+const REACH = 16 * HOUR;
 
 /** The first base slot in [from, end), or Infinity. */
 export function firstBase(timing: Timing, from: number, end: number): number {

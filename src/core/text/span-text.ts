@@ -1,13 +1,13 @@
+import { DAY, HOUR, MINUTE } from '#core/time/units.ts';
 import { grouped } from './plural.ts';
 
-const DAY = 86_400;
 /** Hours are omitted from durations of this many days or more. */
 const MANY_DAYS = 100;
 
 const UNITS = [
   [DAY, 'd'],
-  [3600, 'h'],
-  [60, 'min'],
+  [HOUR, 'h'],
+  [MINUTE, 'min'],
   [1, 's'],
 ] as const;
 

@@ -1,7 +1,9 @@
+import { DAY, HOUR, MINUTE, WEEK } from './units.ts';
+
 /** The limit of Go's time.Duration. */
 const MOST_SECONDS = 9_223_372_036;
 
-const UNITS: Readonly<Record<string, number>> = { w: 604_800, d: 86_400, h: 3600, m: 60, s: 1 };
+const UNITS: Readonly<Record<string, number>> = { w: WEEK, d: DAY, h: HOUR, m: MINUTE, s: 1 };
 
 /**
  * Parses a duration in Minutehand's own settings: `1h30m`, `8d`, `2w` or a bare number of seconds.
@@ -25,9 +27,9 @@ function withinReach(seconds: number): number | undefined {
 export function formatDuration(seconds: number): string {
   const whole = Math.floor(Math.abs(seconds));
   const parts = [
-    [Math.floor(whole / 3600), 'h'],
-    [Math.floor((whole % 3600) / 60), 'm'],
-    [whole % 60, 's'],
+    [Math.floor(whole / HOUR), 'h'],
+    [Math.floor((whole % HOUR) / MINUTE), 'm'],
+    [whole % MINUTE, 's'],
   ] as const;
   const text = parts.map(([value, unit]) => (value === 0 ? '' : `${value}${unit}`)).join('');
   return `${seconds < 0 && whole > 0 ? '-' : ''}${text || '0s'}`;

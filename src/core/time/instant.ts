@@ -1,4 +1,5 @@
 import { firstDayOf, monthOfDay } from './civil.ts';
+import { DAY, HOUR, MINUTE } from './units.ts';
 
 declare const instantBrand: unique symbol;
 
@@ -38,7 +39,7 @@ function epochDay(year: number, month: number, day: number): number {
 
 /** Seconds since midnight, or NaN if there is no such time. */
 function secondOfDay(hour: number, minute: number, second: number): number {
-  return hour <= 23 && minute <= 59 && second <= 59 ? hour * 3600 + minute * 60 + second : Number.NaN;
+  return hour <= 23 && minute <= 59 && second <= 59 ? hour * HOUR + minute * MINUTE + second : Number.NaN;
 }
 
 function offsetSeconds(text: string): number {
@@ -56,7 +57,7 @@ export function parseInstant(text: string): Instant | undefined {
   if (!RFC3339.test(text)) return undefined;
   const day = epochDay(twoDigits(text, 0) * 100 + twoDigits(text, 2), twoDigits(text, 5), twoDigits(text, 8));
   const time = secondOfDay(twoDigits(text, 11), twoDigits(text, 14), twoDigits(text, 17));
-  const seconds = day * 86_400 + time - offsetSeconds(text);
+  const seconds = day * DAY + time - offsetSeconds(text);
   return seconds >= MIN_SECONDS && seconds <= MAX_SECONDS ? (seconds as Instant) : undefined;
 }
 
@@ -66,11 +67,11 @@ function pad(value: number, width: number): string {
 
 /** RFC 3339 in UTC with whole seconds, for example `2026-11-29T03:00:00Z`. */
 export function formatInstant(at: Instant): string {
-  const days = Math.floor(at / 86_400);
-  const rest = at - days * 86_400;
+  const days = Math.floor(at / DAY);
+  const rest = at - days * DAY;
   const months = monthOfDay(days);
   const date = `${pad(Math.floor(months / 12), 4)}-${pad((months % 12) + 1, 2)}-${pad(days - firstDayOf(months) + 1, 2)}`;
-  const clock = `${pad(Math.floor(rest / 3600), 2)}:${pad(Math.floor((rest % 3600) / 60), 2)}:${pad(rest % 60, 2)}`;
+  const clock = `${pad(Math.floor(rest / HOUR), 2)}:${pad(Math.floor((rest % HOUR) / MINUTE), 2)}:${pad(rest % MINUTE, 2)}`;
   return `${date}T${clock}Z`;
 }
 

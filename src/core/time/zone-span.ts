@@ -1,3 +1,5 @@
+import { DAY, HOUR } from './units.ts';
+
 /*
  * A cache of a zone's offsets. It consists of disjoint spans, each a table of segments with a constant
  * offset. Spans are created and extended on demand, so only the weeks around a queried date are scanned.
@@ -23,8 +25,6 @@ export interface ZoneTable {
   readonly offset: (seconds: number) => number;
 }
 
-const HOUR = 3600;
-const DAY = 24 * HOUR;
 /** The interval at which offsets are sampled. A weekly sample would miss real transitions in five zones. */
 const STEP = 6 * DAY;
 /** Almost all recent transitions are on a quarter hour. The search tries those first. */

@@ -1,5 +1,6 @@
 import { IANAZone } from 'luxon';
 import { formatInstant, type Instant, instant } from './instant.ts';
+import { HOUR } from './units.ts';
 import { fixedSpan, segmentAt, spanAt, type ZoneTable } from './zone-span.ts';
 
 /** A time zone with its offset cache. Results do not depend on the cache's contents. */
@@ -31,7 +32,7 @@ function fixedOffset(name: string): number | undefined {
   const match = FIXED.exec(name);
   if (match === null) return undefined;
   const hours = Number(match[2] ?? 0);
-  return match[1] === '+' ? -3600 * hours : 3600 * hours;
+  return match[1] === '+' ? -HOUR * hours : HOUR * hours;
 }
 
 /** Avoids Intl for fixed-offset zones, because its first call is slow. */

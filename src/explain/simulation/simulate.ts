@@ -11,6 +11,7 @@ import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { reconcile } from '#core/reconcile/reconcile.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { TICK_SECONDS } from '#core/time/units.ts';
 import type { Zone } from '#core/time/zone.ts';
 import { newSimulatedCluster } from './cluster.ts';
 import { mayHaveLostSlotsToPool, withLostSlots } from './dropped-runs.ts';
@@ -81,7 +82,8 @@ function initialSchedule(
 
 function initialState(input: SimulationInput, realSettings: Settings): SimState {
   const { tickOffsetSeconds: offset, settings, played } = input;
-  const tickAt = (at: number): Instant => instant(Math.ceil((at - offset) / 60) * 60 + offset);
+  const tickAt = (at: number): Instant =>
+    instant(Math.ceil((at - offset) / TICK_SECONDS) * TICK_SECONDS + offset);
   const cluster = newSimulatedCluster(input.observed, input.kinds, realSettings, played?.driver.orders);
   const first = reconcile(cluster.read({ settings, now: tickAt(input.from) }));
   const schedules = new Map(

@@ -1,4 +1,5 @@
 import { type Instant, instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import { offsetAt, transitionsBetween, type Zone } from '#core/time/zone.ts';
 
 /** A local calendar day, clipped to a window. */
@@ -9,8 +10,6 @@ export interface CalendarDay {
   /** The exclusive end. */
   readonly end: Instant;
 }
-
-const DAY = 86_400;
 
 /** Seconds since local midnight on the clock of the zone. */
 export function secondOfDay(zone: Zone, at: Instant): number {

@@ -9,6 +9,7 @@ import { keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import type { Zone } from '#core/time/zone.ts';
 import type { EventIndex } from '#health/past/events.ts';
 import { assessSchedule } from '#health/status/assess.ts';
@@ -58,7 +59,6 @@ type TimelineInput = EntryList & {
   readonly changeSet: Pick<ChangeSet, 'schedules' | 'now' | 'graceSeconds'>;
 };
 
-const DAY = 86_400;
 /** Above this limit, each schedule gets one band per day. */
 const MAX_MARKS = 40_000;
 

@@ -1,9 +1,9 @@
 import { later } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import { keepNewestLogs, RECORDS_WITH_LOGS } from './log-tails.ts';
 import { isOfRun, RECENT_RECORDS, type SeriesHistory, type SlotRecord } from './records.ts';
 
 const MAX_RECORDS = 100;
-const DAY = 86_400;
 
 export function isAlike(a: SlotRecord, b: SlotRecord): boolean {
   return a.outcome === b.outcome && a.cause === b.cause && !a.isManual === !b.isManual;

@@ -1,4 +1,5 @@
 import { type Instant, instant, later, latestOf } from '#core/time/instant.ts';
+import { TICK_SECONDS } from '#core/time/units.ts';
 import { compacted } from './compact.ts';
 import { keyOfRecord } from './recall.ts';
 import { recordRuns, runsByKey, type SeriesView, storedCause, withRunRecord } from './record-runs.ts';
@@ -9,7 +10,6 @@ import { withStuckRuns } from './stuck-runs.ts';
 const MAX_SLOTS = 1500;
 /** The status and a run may disagree about its end by this many seconds. */
 const END_SECONDS = 5;
-const TICK_SECONDS = 60;
 const DELETED = 'the run was deleted without a recorded success';
 
 /** The runs that exist, and the latest failures that a history limit has deleted. */

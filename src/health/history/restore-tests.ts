@@ -2,14 +2,13 @@
 
 import type { FinishedTest } from '#core/kind/restore-evidence.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { DAY, WEEK } from '#core/time/units.ts';
 import { excerpt, splitLogs } from '#kubernetes/pods/pod-cause.ts';
 import { MAX_NUMBER } from './encoding.ts';
 import type { TestRecord } from './records.ts';
 
 type Tests = readonly TestRecord[];
 
-const DAY = 86_400;
-const WEEK = 7 * DAY;
 /** Two quarters, so that the last complete one is always included. */
 const KEPT_SECONDS = 184 * DAY;
 /** The number of newest records that are never merged. */

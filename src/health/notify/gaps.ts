@@ -1,5 +1,6 @@
 import { type Gap, isRepetition } from '#core/model/gap.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import type { View } from './alerts.ts';
 
 export interface GapState {
@@ -9,7 +10,7 @@ export interface GapState {
 }
 
 /** A chat that is added later than this does not hear of a gap. */
-const NEWS_SECONDS = 3600;
+const NEWS_SECONDS = HOUR;
 /** A chat that has been failing for days gets only the latest ones. */
 const MAX_GAPS = 3;
 

@@ -1,12 +1,10 @@
 /** Decides which open alerts a chat is reminded of, and when. */
 
+import { TICK_SECONDS } from '#core/time/units.ts';
 import { isFinalFailure } from '#health/status/freeze.ts';
 import { LONG_PAUSE_SECONDS } from '#health/status/health.ts';
 import type { Alert, View } from './alerts.ts';
 import { isCatchingUp } from './urgency.ts';
-
-/** A run that a tick starts is a little younger than that tick. */
-const TICK_SECONDS = 60;
 
 /**
  * A job whose last run has succeeded needs no reminder. Nor does a dip in size, which is often intended, or a failure
@@ -30,6 +28,7 @@ function awaitsCurrentRun({ id, reminderDueAt, resumedAt }: Alert, view: View): 
   const seen = view.observations.get(id);
   if (seen?.activeSince === undefined || reminderDueAt === undefined) return false;
   // Runs that follow each other closely, or a leftover run, would hold the reminder forever.
+  // A run that a tick starts is a little younger than that tick.
   const isCurrent = seen.activeSince >= seen.succeededAt && seen.activeSince <= reminderDueAt + TICK_SECONDS;
   return (
     isCurrent && (seen.reason === 'RunFailed' || isCatchingUp(seen, view.alertAfter, view.now, resumedAt))

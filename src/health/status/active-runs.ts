@@ -14,6 +14,7 @@ import type { Run } from '#core/run/phase.ts';
 import { type QueueWait, RENEW_SECONDS } from '#core/run/queue-wait.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import {
   excerpt,
   hasRun,
@@ -37,7 +38,6 @@ import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.
 import { mayHideHang, type TimedRuns, withoutNodeWaits } from './node-wait.ts';
 import type { RunOutcomes, RunSeries } from './run-series.ts';
 
-const HOUR = 3600;
 /** A younger run is not inspected, because most pods start within this time. */
 const START_SECONDS = 60;
 /** How long a pod may be unable to start. A node or a volume can take longer to arrive than an image. */

@@ -8,12 +8,13 @@ import type { Json } from '#core/object/object.ts';
 import { textMember } from '#core/object/value-at.ts';
 import { inferredRun, type Run } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import { slotInJobName } from '#health/past/failed-jobs.ts';
 import { eventTime } from '#kubernetes/pods/pod-cause.ts';
 import type { HealthContext } from './health.ts';
 
 /** Events last an hour from the end of a run. The limit keeps idle ticks from looking for them. */
-const RECENT_SECONDS = 2 * 3600;
+const RECENT_SECONDS = 2 * HOUR;
 
 /** The slots whose Jobs have vanished without an outcome since the history was stored. */
 function unexplainedSlots(

@@ -11,6 +11,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
+import { TICK_SECONDS } from '#core/time/units.ts';
 import type { HealthContext } from './health.ts';
 import type { Deferral } from './run-series.ts';
 
@@ -22,7 +23,6 @@ interface CreatedRun {
   readonly previous: Instant | undefined;
 }
 
-const TICK_SECONDS = 60;
 const createdRuns = new WeakMap<Observed, readonly CreatedRun[]>();
 
 /** The runs that ticks have created for slots, newest first. */

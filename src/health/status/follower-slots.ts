@@ -7,12 +7,12 @@ import type { Predecessor } from '#core/after/predecessor.ts';
 import { dueSlotsOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { type Instant, instant, latestOf } from '#core/time/instant.ts';
+import { TICK_SECONDS } from '#core/time/units.ts';
 import type { HealthContext } from './health.ts';
 import type { RunSeries } from './run-series.ts';
 
 /** Run histories store these words, and are searched for them. */
 export const HAD_NO_SUCCESS = 'had not succeeded';
-const TICK_SECONDS = 60;
 
 export interface FollowerFacts {
   readonly entry: Entry;

@@ -10,6 +10,7 @@ import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
 import { excludedSeconds } from '#core/slot/calendar/excluded-time.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { type Instant, instant, later } from '#core/time/instant.ts';
+import { TICK_SECONDS } from '#core/time/units.ts';
 import { latestWarning } from './causes.ts';
 import { busyPeriod, type Turn } from './group-turns.ts';
 import {
@@ -26,7 +27,6 @@ import type { RunSeries } from './run-series.ts';
 
 /** Run histories store these words, and are searched for them. */
 const HAD_GROUP = 'had the concurrency group';
-const TICK_SECONDS = 60;
 
 interface MemberFacts {
   readonly entry: Entry;

@@ -2,6 +2,7 @@ import { createdAt, startOfRun } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { formatInstant, type Instant, instant, later, latestOf } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import { deletedFailure } from '#health/history/recall.ts';
 import { excerpt } from '#kubernetes/pods/pod-cause.ts';
 import { judgeActiveRuns } from './active-runs.ts';
@@ -25,7 +26,7 @@ import { type Streak, streakOf, streakText } from './streak.ts';
 /** Every time zone differs from UTC by a multiple of this. */
 const ZONE_STEP = 900;
 /** The largest offset of a controller's own zone, and of a named zone in other time zone data. */
-const MAX_OFFSET = { own: 14 * 3600, named: 3600 };
+const MAX_OFFSET = { own: 14 * HOUR, named: HOUR };
 
 /**
  * Returns the slot search that health checks use. A controller evaluates an expression without a zone in its own

@@ -1,9 +1,10 @@
 import type { AnyEntry } from '#core/forecast/entries.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import type { Diagnosis, RunFacts } from './health.ts';
 import type { RunSeries } from './run-series.ts';
 
-const SOON_SECONDS = 3600;
+const SOON_SECONDS = HOUR;
 
 /**
  * Returns the slot whose run may soon end a first failure. It counts from the last success, because the schedule's next

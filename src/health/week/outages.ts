@@ -2,6 +2,7 @@
 
 import type { Gap } from '#core/model/gap.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import { normalizedCause } from '#kubernetes/pods/pod-cause.ts';
 import { hasLostSlots, type Incident } from './incidents.ts';
 import type { Period } from './period.ts';
@@ -19,8 +20,6 @@ export interface Outage extends Period {
   readonly incidents: readonly ScheduleIncident[];
 }
 
-/** An outage reaches every hourly job within this time. */
-const HOUR = 3600;
 const WEEK_HOURS = 168;
 const MIN_SCHEDULES = 3;
 /** Some of many flaky jobs always fail together, so an outage needs this many times the incidents of an average hour. */
@@ -46,6 +45,7 @@ function findSurges(incidents: readonly ScheduleIncident[]): readonly Period[] {
   const needed = Math.max(MIN_SCHEDULES, Math.ceil((SURGE * lasting.length) / WEEK_HOURS));
   const surges: Period[] = [];
   for (const [index, { first }] of lasting.entries()) {
+    // An outage reaches every hourly job within an hour.
     const isSurge = (lasting[index + needed - 1]?.first ?? Infinity) - first <= HOUR;
     if (!isSurge || first <= (surges.at(-1)?.to ?? 0)) continue;
     const together = lasting.slice(index).filter((one) => one.first - first <= HOUR);

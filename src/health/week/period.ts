@@ -1,9 +1,8 @@
 import { countBetween, firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import type { SlotRecord } from '#health/history/records.ts';
-
-const DAY = 86_400;
 
 /** From `from` up to, but not including, `to`. */
 export interface Period {

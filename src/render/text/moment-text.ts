@@ -1,10 +1,10 @@
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import { offsetAt, type Zone } from '#core/time/zone.ts';
 import { escapeText } from './escape-text.ts';
 
 const WEEKDAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'] as const;
 export const MONTHS: readonly string[] = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
-const DAY = 86_400;
 
 /** @param dayNumber days since Thursday 1970-01-01; may be negative */
 export function weekdayOf(dayNumber: number): string {

@@ -2,6 +2,7 @@ import { keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { listed } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
+import { DAY, HOUR } from '#core/time/units.ts';
 import { type BackupSchedule, type Coverage, type CoverageRow, isCertainBackup } from './coverage.ts';
 import { describeBackups } from './judge.ts';
 
@@ -43,11 +44,11 @@ function strength({ backups }: CoverageRow): number {
 
 /** Whether a gap grew by more than jitter or a clock change can explain. */
 function isMuchLonger(before: number, after: number): boolean {
-  return after > before * 1.5 && after - before > 3600;
+  return after > before * 1.5 && after - before > HOUR;
 }
 
 /** Four days off, as at Easter, and a clock change. */
-const HOLIDAY_SECONDS = (4 * 24 + 1) * 3600;
+const HOLIDAY_SECONDS = 4 * DAY + HOUR;
 
 /** Leaves out exclusions that skip a few days or a single slot, as holidays and maintenance windows do. */
 function notableGap({ gapSeconds = 0, usualGapSeconds: usual = gapSeconds }: CoverageRow): number {

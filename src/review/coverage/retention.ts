@@ -4,6 +4,7 @@ import type { KeepRule } from '#core/kind/backup-rules.ts';
 import type { GfsRule } from '#core/run/gfs.ts';
 import { plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
+import { HOUR } from '#core/time/units.ts';
 
 type PeriodLimit = Exclude<keyof GfsRule, 'keepLatest'>;
 
@@ -13,7 +14,6 @@ interface Period {
   readonly name: string;
 }
 
-const HOUR = 3600;
 const PERIODS: Readonly<Record<PeriodLimit, Period>> = {
   keepHourly: { seconds: HOUR, unit: 'hour', name: 'hourly' },
   keepDaily: { seconds: 24 * HOUR, unit: 'day', name: 'daily' },

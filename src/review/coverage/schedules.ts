@@ -10,6 +10,7 @@ import { countBetween } from '#core/slot/search.ts';
 import { withoutLowerBound } from '#core/slot/timing.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import type { StartProblems } from '#health/next-run/next-run.ts';
 import { startObstacle, suspectedObstacle } from '#health/next-run/next-run.ts';
 import { isUnhealthy, type ScheduleHealth } from '#health/status/health.ts';
@@ -38,7 +39,7 @@ export interface BackupLink extends BackupSource {
 }
 
 /** Allows for the duration of a run. */
-const RUN_SECONDS = 3600;
+const RUN_SECONDS = HOUR;
 const DOUBTFUL_REASONS: readonly ScheduleHealth['reason'][] = [
   'BackupWarning',
   'SharedStorage',

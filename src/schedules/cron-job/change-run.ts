@@ -5,10 +5,11 @@ import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { itemsAt, objectAt, textMember } from '#core/object/value-at.ts';
 import { markAsChanged, type RunChange, type RunChangeResult } from '#core/run/changed-run.ts';
 import { listed } from '#core/text/plural.ts';
+import { WEEK } from '#core/time/units.ts';
 import { shellKeepsArguments } from '#kubernetes/api/command-mistakes.ts';
 
 /** No history limit applies to a Job that its CronJob does not control. */
-const TTL_SECONDS = 7 * 24 * 3600;
+const TTL_SECONDS = WEEK;
 const CONTAINER_LISTS = ['initContainers', 'containers'];
 
 function nameOf(item: Json): string {

@@ -2,9 +2,8 @@ import type { Decision, Finding } from '#core/kind/kind.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import { DAY, HOUR } from '#core/time/units.ts';
 import { transitionsBetween } from '#core/time/zone.ts';
-
-const DAY = 86_400;
 
 /** The range in which the built-in controller searches for a slot. */
 export interface SearchWindow {
@@ -37,10 +36,10 @@ function estimatedSlot(timing: Timing, window: SearchWindow): Instant | undefine
 function oddTransitions(timing: Timing, around: Instant): readonly Instant[] {
   return transitionsBetween(timing.zone, instant(around - DAY), instant(around + DAY))
     .filter(({ at, before, after }) => {
-      const wholeHours = (after - before) % 3600 === 0;
+      const wholeHours = (after - before) % HOUR === 0;
       const local = (((at + before) % DAY) + DAY) % DAY;
       const skipsMidnight = after > before && (local === 0 || local + (after - before) > DAY);
-      return !wholeHours || skipsMidnight || local % 3600 !== 0;
+      return !wholeHours || skipsMidnight || local % HOUR !== 0;
     })
     .map(({ at }) => at);
 }

@@ -7,6 +7,7 @@ import { splitWords } from '#core/slot/blanks.ts';
 import { quote } from '#core/slot/problem.ts';
 import { compileTiming } from '#core/slot/timing.ts';
 import { parseGoDuration } from '#core/time/duration.ts';
+import { DAY } from '#core/time/units.ts';
 import { TRANSLATORS } from '#schedules/operators/forecast/dialects.ts';
 import { readPath } from '#schedules/operators/forecast/paths.ts';
 
@@ -72,7 +73,7 @@ export const warnAboutVeleroVersion: Rule = (schedule) => {
   return { ...warnAboutDifference(schedule), triggers };
 };
 
-export const VELERO_DEFAULT_TTL = 30 * 86_400;
+export const VELERO_DEFAULT_TTL = 30 * DAY;
 
 export const withVeleroTtl: Rule = (schedule) => ({
   ...schedule,

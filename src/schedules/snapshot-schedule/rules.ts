@@ -5,6 +5,7 @@ import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
 import { textMember } from '#core/object/value-at.ts';
 import { splitWords } from '#core/slot/blanks.ts';
 import { formatDuration, parseJitter } from '#core/time/duration.ts';
+import { DAY } from '#core/time/units.ts';
 import { invalidField, pathText } from '#kubernetes/api/issue.ts';
 import { readLabelSelector } from '#kubernetes/api/label-selector.ts';
 import { ADVICE } from './advice.ts';
@@ -22,7 +23,7 @@ interface CheckableSpecFields {
   readonly deletion?: object | undefined;
 }
 
-const MAX_JITTER = 86_400;
+const MAX_JITTER = DAY;
 const JITTER_PATH = ['spec', 'schedule', 'jitter'];
 const DEADLINE_PATH = ['spec', 'schedule', 'startingDeadlineSeconds'];
 

@@ -8,6 +8,7 @@ import { memberAt, textMember } from '#core/object/value-at.ts';
 import { DIALECTS } from '#core/slot/dialect.ts';
 import { parseJitter } from '#core/time/duration.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { findRepository, type PolicyRepository, whyPolicyUnusable } from './policy.ts';
 import { isSuspended, type Targets } from './targets.ts';
@@ -98,7 +99,7 @@ function windowOf(text: string): Pick<EffectiveTiming, 'jitter' | 'jitterSeconds
   return { jitter: text.trim(), jitterSeconds: parseJitter(text) ?? 0 };
 }
 
-const MAX_JITTER = 86_400;
+const MAX_JITTER = DAY;
 const NO_JITTER: Jitter = { jitterSeconds: 0 };
 
 /** Jitter is inherited only if all repositories have the same duration. */

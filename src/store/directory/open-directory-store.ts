@@ -5,6 +5,7 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { restrictToNamespaces } from '#core/model/observed.ts';
 import type { KubeObject, SourcedObject, UnusableObject } from '#core/object/object.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
+import { WEEK } from '#core/time/units.ts';
 import type { Listing, Store } from '#store/port.ts';
 import {
   annotateObject,
@@ -53,7 +54,7 @@ async function listLabelled(session: Session, reference: LabelledReference): Pro
   return { ...listing, objects: listing.objects.filter(isWanted) };
 }
 
-const MAX_AGE_SECONDS = 7 * 24 * 3600;
+const MAX_AGE_SECONDS = WEEK;
 /** Events checked per tick. One schedule can leave 10,000 in a week, too many to check each time. */
 const EVENTS_PER_TICK = 256;
 

@@ -26,10 +26,11 @@ import { runAnnotations } from '#core/run/marks.ts';
 import { listed } from '#core/text/plural.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import type { Undo } from './document.ts';
 import type { RestoreOptions, RestoreRequest } from './request.ts';
 
-const DEFAULT_WAIT_SECONDS = 3600;
+const DEFAULT_WAIT_SECONDS = HOUR;
 
 function isOfTarget(object: KubeObject, { backup, target }: RestoreRequest): boolean {
   const { namespace = '', deletionTimestamp } = object.metadata;

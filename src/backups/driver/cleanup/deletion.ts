@@ -34,15 +34,16 @@ import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import { newestFirst } from './surplus-jobs.ts';
 
 /** Seconds before a failed delete Job is removed and retried. Its logs are available until then. */
-const RETRY_AFTER = 3600;
+const RETRY_AFTER = HOUR;
 /** The base limit on concurrent deletions per Plan. Each recent Backup adds one, so that hourly sweeps keep up. */
 const MIN_DELETIONS = 10;
-const RECENT = 2 * 3600;
+const RECENT = 2 * HOUR;
 /** A Plan keeps this many failed delete Jobs, and starts no deletion while it has them all. */
 const MAX_FAILED = 3;
 

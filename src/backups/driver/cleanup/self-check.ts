@@ -8,15 +8,16 @@ import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { GfsRule } from '#core/run/gfs.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { DAY, HOUR, WEEK } from '#core/time/units.ts';
 
 /** 5 January 1970, the first Monday after the epoch. */
-const FIRST_MONDAY = 4 * 86_400;
+const FIRST_MONDAY = 4 * DAY;
 
 type PeriodField = Exclude<keyof GfsRule, 'keepLatest'>;
 const PERIODS: Readonly<Record<PeriodField, (at: Instant) => string | number>> = {
-  keepHourly: (at) => Math.floor(at / 3600),
-  keepDaily: (at) => Math.floor(at / 86_400),
-  keepWeekly: (at) => Math.floor((at - FIRST_MONDAY) / (7 * 86_400)),
+  keepHourly: (at) => Math.floor(at / HOUR),
+  keepDaily: (at) => Math.floor(at / DAY),
+  keepWeekly: (at) => Math.floor((at - FIRST_MONDAY) / WEEK),
   keepMonthly: (at) => formatInstant(at).slice(0, 7),
   keepAnnual: (at) => formatInstant(at).slice(0, 4),
 };

@@ -11,10 +11,11 @@ import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { DAY, HOUR } from '#core/time/units.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { MODE_LABEL } from '#kubernetes/pods/strategy-pod.ts';
 
-const KEEP_SECONDS = { succeeded: 3600, failed: 3 * 86_400 };
+const KEEP_SECONDS = { succeeded: HOUR, failed: 3 * DAY };
 /** A Plan's runs end with their slot in minutes, or with the time of a manual request. */
 const RUN_SUFFIX = /-(\d{8}|\d+-manual|\d+-undo)$/;
 

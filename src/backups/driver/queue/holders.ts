@@ -25,6 +25,7 @@ import type { QueueWait } from '#core/run/queue-wait.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { namesExit, splitLogs } from '#kubernetes/pods/pod-cause.ts';
 
@@ -39,7 +40,7 @@ interface Holder {
 /** How long a run may have a place and no working pod. */
 const NO_POD_SECONDS = 900;
 /** How long a run may have a place, unless its Plan declares a duration. */
-const LONG_RUN_SECONDS = 6 * 3600;
+const LONG_RUN_SECONDS = 6 * HOUR;
 const MAX_NAMED = 3;
 
 export function everyOrder(type: ResourceType, { observed, unfiltered }: DriverInput): readonly KubeObject[] {

@@ -42,6 +42,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import type { QueueWait } from '#core/run/queue-wait.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { backupsForTests } from './active-backups.ts';
 import {
@@ -57,7 +58,6 @@ import type { BackupGroup } from './backup-groups.ts';
 
 export const TEST_STARTED = 'VerificationStarted';
 
-const DAY = 86_400;
 /**
  * The deadline stops a hung test from blocking later ones. If the TTL deletes a Job before a tick sees it, the test
  * repeats.

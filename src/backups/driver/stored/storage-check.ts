@@ -32,6 +32,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { plural } from '#core/text/plural.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import {
   ALL_CLASSES,
@@ -51,7 +52,7 @@ import type { BackupGroup } from './backup-groups.ts';
 /** The maximum number of Backups per check, so that their list fits into one rendered string. */
 const MAX_BACKUPS = 200;
 /** The TTL exceeds the interval of the hourly sweep. If it deletes a Job before a tick sees it, the check repeats. */
-const JOB_DEFAULTS = { activeDeadlineSeconds: 4 * 3600, ttlSecondsAfterFinished: 3 * 3600 };
+const JOB_DEFAULTS = { activeDeadlineSeconds: 4 * HOUR, ttlSecondsAfterFinished: 3 * HOUR };
 
 interface CheckJob {
   /** The newest of the checked Backups. */

@@ -6,11 +6,11 @@ import { countBetween, firstAfter } from '#core/slot/search.ts';
 import type { Calendar, Timing } from '#core/slot/timing.ts';
 import { firstDayOf, monthOfDay } from '#core/time/civil.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import { offsetAt } from '#core/time/zone.ts';
 import { withDroppedSlots } from './holidays.ts';
 import { type Exclusion, nextInSet } from './minute-set.ts';
 
-const DAY = 86_400;
 const CHECKED_MONTHS = 24;
 
 /** Holidays move a run by at most 14 days, so the runs of two months are further apart than this. */

@@ -1,10 +1,11 @@
 import { formatInstant, instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import type { CalendarDay } from '#explain/timeline/days.ts';
 import { MONTHS, weekdayOf } from '#render/text/moment-text.ts';
 
 /** `date` has the form `2026-11-30`. */
 export function dayParts({ number }: Pick<CalendarDay, 'number'>) {
-  const date = formatInstant(instant(number * 86_400)).slice(0, 10);
+  const date = formatInstant(instant(number * DAY)).slice(0, 10);
   return {
     date,
     weekday: weekdayOf(number),

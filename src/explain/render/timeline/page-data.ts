@@ -1,4 +1,5 @@
 import { type Instant, instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import { offsetAt, transitionsBetween, type Zone } from '#core/time/zone.ts';
 import type { SlotMark, TimelineMark } from '#explain/timeline/marks.ts';
 import type { Timeline, TimelineRow } from '#explain/timeline/timeline.ts';
@@ -48,12 +49,11 @@ function indexer<T>(values: T[]): (value: T) => number {
 }
 
 function zoneData(zone: Zone, { from, end }: Timeline): ZoneData {
-  const day = 86_400;
-  const start = instant(from - day);
-  const changes = transitionsBetween(zone, start, instant(end + day));
+  const start = instant(from - DAY);
+  const changes = transitionsBetween(zone, start, instant(end + DAY));
   return {
     name: escapeText(zone.name),
-    offsets: [[-day, offsetAt(zone, start)], ...changes.map(({ at, after }) => [at - from, after] as const)],
+    offsets: [[-DAY, offsetAt(zone, start)], ...changes.map(({ at, after }) => [at - from, after] as const)],
   };
 }
 

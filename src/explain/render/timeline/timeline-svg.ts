@@ -1,4 +1,5 @@
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import { type CalendarDay, secondOfDay } from '#explain/timeline/days.ts';
 import { minuteText } from '#explain/timeline/document.ts';
 import type { SlotBand, TimelineMark } from '#explain/timeline/marks.ts';
@@ -15,7 +16,6 @@ import { isHollow, isUpcoming, type SlotStyle } from './slot-styles.ts';
 import { busiestMinuteSentence, heatLevel, peakText } from './starts-text.ts';
 import { SVG_STYLE } from './svg-style.ts';
 
-const DAY = 86_400;
 const HIGH = 14;
 
 /** The bounds of one day in a row. `y` is the vertical centre. */

@@ -1,5 +1,6 @@
 import { spanText } from '#core/text/span-text.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
 import type { Zone } from '#core/time/zone.ts';
 import { type CalendarDay, secondOfDay } from '#explain/timeline/days.ts';
 import { minuteText } from '#explain/timeline/document.ts';
@@ -24,7 +25,6 @@ interface DayCell {
   readonly ranged: boolean;
 }
 
-const DAY = 86_400;
 const NOTHING: DayCell = { looks: [], count: 0, ranged: false };
 /** An outcome above this weight is shown as its letter, even if its cell has other slots. */
 const ORDINARY = 1;

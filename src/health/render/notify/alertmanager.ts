@@ -1,4 +1,5 @@
 import { formatInstant, instant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import type { AlertEvent } from '#health/notify/event.ts';
 import { furtherWarnings } from '#health/status/health.ts';
 import {
@@ -13,7 +14,7 @@ import {
 
 const PATH = '/api/v2/alerts';
 /** Every tick extends a firing alert by this much, so a gap between ticks does not look like a recovery. */
-const FIRING_SECONDS = 3600;
+const FIRING_SECONDS = HOUR;
 const TEST_SECONDS = 300;
 
 /** A schedule may choose its severity, but must not change the labels that identify its alert. */

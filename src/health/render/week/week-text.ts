@@ -4,6 +4,7 @@ import { secondsOf } from '#core/model/gap.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
 import { sizeOf } from '#health/render/notify/chat.ts';
 import type { Quote } from '#health/render/notify/entry-text.ts';
 import { inert, type Report } from '#health/render/notify/notification.ts';
@@ -66,7 +67,7 @@ function incompleteSchedules(week: Week): readonly ScheduleWeek[] {
 
 /** The first ticks may take some minutes to begin every history. */
 function isShortlyAfter(time: Instant | undefined, start: Instant | undefined): boolean {
-  return time !== undefined && start !== undefined && time - start <= 3600;
+  return time !== undefined && start !== undefined && time - start <= HOUR;
 }
 
 /** Worst first. Passed restore tests come last among the backups, because they can fill a message. */
@@ -136,7 +137,7 @@ function tickText(week: Week): string {
 
 function stopsText({ stops }: Week): string {
   const texts = stops.map(
-    (stop) => `${minuteOf(stop.from).slice(5)} (${Math.round(secondsOf(stop) / 3600)} h)`,
+    (stop) => `${minuteOf(stop.from).slice(5)} (${Math.round(secondsOf(stop) / HOUR)} h)`,
   );
   return `Routine stops, whose slots count as skipped: ${firstFew(texts, MAX_STOPS)}.`;
 }

@@ -56,13 +56,13 @@ function offsetOf(zone: string, at: Date): number {
   return offsetAt(openZone(name), instant(Math.floor(at.getTime() / 1000)));
 }
 
-const DAY = 86_400_000;
+const DAY_MS = 86_400_000;
 
 const FIELDS: Readonly<Record<string, (date: Date) => number>> = {
   getDate: (date) => date.getUTCDate(),
   getDayOfMonth: (date) => date.getUTCDate() - 1,
   getDayOfWeek: (date) => date.getUTCDay(),
-  getDayOfYear: (date) => Math.floor((date.getTime() - Date.UTC(date.getUTCFullYear(), 0, 1)) / DAY),
+  getDayOfYear: (date) => Math.floor((date.getTime() - Date.UTC(date.getUTCFullYear(), 0, 1)) / DAY_MS),
   getFullYear: (date) => date.getUTCFullYear(),
   getHours: (date) => date.getUTCHours(),
   getMilliseconds: (date) => date.getUTCMilliseconds(),

@@ -7,6 +7,7 @@ import type { SlotRange } from '#core/slot/range.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { linesOf, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { MINUTE } from '#core/time/units.ts';
 import type { FollowerFinder } from './follower-starts.ts';
 import type { DiffedSchedule } from './merge-effects.ts';
 
@@ -26,7 +27,6 @@ export interface Window {
   readonly until: Instant;
 }
 
-const MINUTE = 60;
 const NONE: readonly Firing[] = [];
 
 /** Returns the firings in (now, until]. */

@@ -3,13 +3,12 @@
 import { asDecidedEntry } from '#core/forecast/entries.ts';
 import { nextSlotOfVerdict } from '#core/model/verdict.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { YEAR } from '#core/time/units.ts';
 import type { FollowerStarts, LaterChange } from '#review/diff/diff.ts';
 import type { Window } from './firings.ts';
 import type { ChainLink, FollowerFinder } from './follower-starts.ts';
 import { firstOnlyIn } from './later-change.ts';
 import type { DiffedSchedule } from './merge-effects.ts';
-
-const YEAR = 365 * 24 * 3600;
 
 function earliestOf(times: readonly (Instant | undefined)[]): Instant | undefined {
   const known = times.filter((time) => time !== undefined);

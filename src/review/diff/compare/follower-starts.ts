@@ -9,9 +9,10 @@ import { memoized } from '#core/object/memoized.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { YEAR } from '#core/time/units.ts';
 
 /** Ends the search for a follower that never starts, such as one on Sundays whose predecessor excludes Sundays. */
-const MAX_REACH = 10 * 365 * 24 * 3600;
+const MAX_REACH = 10 * YEAR;
 
 /** One schedule in a chain of followers. */
 export interface ChainLink {

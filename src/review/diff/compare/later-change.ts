@@ -5,12 +5,10 @@ import { rangeEdges } from '#core/slot/calendar/range-edges.ts';
 import { countBetween, firstAfter } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { DAY, HOUR, YEAR } from '#core/time/units.ts';
 import type { LaterChange } from '#review/diff/diff.ts';
 import type { DiffedSchedule } from './merge-effects.ts';
 
-const HOUR = 3600;
-const DAY = 24 * HOUR;
-const YEAR = 365 * DAY;
 /** Bounds the search if an exclusion names a date such as 9999-12-31. */
 const MAX_REACH = 10 * YEAR;
 const FEW_SLOTS = 24;

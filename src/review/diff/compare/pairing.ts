@@ -1,3 +1,4 @@
+import { HOUR } from '#core/time/units.ts';
 import type { Firing } from './firings.ts';
 
 /** Indexes into two lists sorted by time. */
@@ -6,7 +7,6 @@ export interface FiringPair {
   readonly to: number;
 }
 
-const HOUR = 3600;
 /** Firings further apart than this do not count as one moved firing. */
 const FARTHEST = 12 * HOUR;
 /** The larger limit for two firings on the same UTC day. */

@@ -1,6 +1,7 @@
 import { compareText, keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { MINUTE } from '#core/time/units.ts';
 import type { Firing, Window } from './firings.ts';
 
 /** The first minute in the window with the most starts. */
@@ -15,8 +16,6 @@ export interface PeakChange {
   readonly before: PeakMinute | undefined;
   readonly after: PeakMinute | undefined;
 }
-
-const MINUTE = 60;
 
 /** Starts per minute. A firing with a range is spread evenly over its possible minutes. */
 export interface StartCounts {

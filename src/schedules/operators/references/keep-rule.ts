@@ -1,6 +1,7 @@
 import type { KeepRule } from '#core/kind/backup-rules.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { parseGoDuration } from '#core/time/duration.ts';
+import { HOUR } from '#core/time/units.ts';
 import { readPath } from '#schedules/operators/forecast/paths.ts';
 import type { BackupSettings } from '#schedules/operators/forecast/record.ts';
 
@@ -21,7 +22,7 @@ const HOURS: Readonly<Record<string, number>> = { h: 1, d: 24, w: 168, m: 730, y
 export function parseCalendarAge(text: string): number | undefined {
   if (!/^(?:\d+[hdwmy])+$/.test(text)) return undefined;
   const parts = [...text.matchAll(/(\d+)(\D)/g)];
-  return parts.reduce((sum, [, count, unit = '']) => sum + Number(count) * (HOURS[unit] ?? 0) * 3600, 0);
+  return parts.reduce((sum, [, count, unit = '']) => sum + Number(count) * (HOURS[unit] ?? 0) * HOUR, 0);
 }
 
 /**
