@@ -1,35 +1,35 @@
-import { applyChangeSet } from '#app/apply/apply.ts';
-import type { Isolation } from '#app/apply/slow-namespaces.ts';
 import { prepareStore, type Session } from '#app/load/session.ts';
 import type { Optional } from '#app/options.ts';
-import { diagnosticError, MinutehandError, notice } from '#app/result.ts';
-import { dropUnsafeChanges } from '#core/change/check.ts';
+import type { Diagnostic } from '#core/model/diagnostic.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import { followingDrivers } from '#core/reconcile/follow-up.ts';
-import type { Store } from '#store/port.ts';
+import {
+  type ApplyOptions,
+  applyPass,
+  type CheckedPass,
+  checkPass,
+  type PassContext,
+  runLaterPass,
+} from './apply-pass.ts';
 import { assertClockIsNotAhead, warnIfTimeIsAhead } from './clock-check.ts';
 import { trackCreatedOrders } from './created-orders.ts';
 import { decideFollowUp } from './follow-up.ts';
 import { conditionRemovals, writeConditions } from './health-conditions.ts';
-import type { HeldLease } from './lease.ts';
 import { assertPlanIsCurrent } from './plan.ts';
 import { keepSchedules } from './reuse-schedules.ts';
+import { sweep } from './sweep-pass.ts';
 import { type EvaluateOptions, type Evaluation, evaluate, noteEmptySelection } from './tick.ts';
+import { type TickLimits, tickLimits } from './tick-limits.ts';
 import { type AppliedPass, buildTickResult, type LaterPass, type TickResult } from './tick-result.ts';
-import { withheldWrites } from './withheld-writes.ts';
 
-type RunOptions = Optional<{
-  lease: HeldLease;
-  isolation: Isolation;
-  /** The time from which the budget for cleanup counts. */
-  startedMs: number;
-  toleratesRejections: boolean;
-  toleratesNamespaceOutage: boolean;
-  onProgress: (done: number, total: number) => void;
-  /** Keeps the long lists of schedules in the result, for the health check. */
-  keepsSchedules: boolean;
-  /** Removes the health conditions that earlier ticks wrote, and fails if a schedule lacks a permission. */
-  isHealthOff: boolean;
-}>;
+type RunOptions = ApplyOptions &
+  Optional<{
+    /** The time from which the budget for cleanup counts. */
+    startedMs: number;
+    onProgress: (done: number, total: number) => void;
+    /** Keeps the long lists of schedules in the result, for the health check. */
+    keepsSchedules: boolean;
+  }>;
 
 /** The whole tick: read, decide, check, apply, follow up, sweep and report. */
 export async function runTick(
@@ -37,166 +37,109 @@ export async function runTick(
   request: EvaluateOptions,
   options: RunOptions,
 ): Promise<TickResult> {
+  const limits = tickLimits(session, options.lease, options.startedMs);
+  const { decided, postponedSweeps } = await readAndDecide(session, request, options, limits);
+  const checked = checkPass(decided);
+
+  // Both wrappers watch the writes: one keeps the listed schedules current, and one collects the new orders.
+  const kept = options.keepsSchedules ? keepSchedules(session.store, decided.tick) : undefined;
+  const drivers = followingDrivers(session.drivers, session.settings);
+  const isDryRun = Boolean(session.options.dryRun);
+  const { store, orders } = trackCreatedOrders(kept?.store ?? session.store, drivers, isDryRun);
+  const context = { store, request, limits, options };
+
+  const { mainPass, isWhole, followUp } = await applyAndFollowUp(
+    context,
+    checked,
+    orders,
+    options.onProgress,
+  );
+  const swept = await sweep(context, session, postponedSweeps, mainPass);
+
+  const laterPasses = [followUp, swept].filter((pass) => pass !== undefined);
+  const result = buildTickResult(mainPass, laterPasses, isWhole, options.lease?.lag);
+  const unremoved = await removeHealthConditions(context, session, decided);
+  return { ...result, diagnostics: [...result.diagnostics, ...unremoved], keptSchedules: kept?.lists };
+}
+
+interface TickDecision {
+  readonly decided: Evaluation;
+  /** The namespaces whose long lists of runs are read only after the due runs have started. */
+  readonly postponedSweeps: ReadonlySet<string>;
+}
+
+/** Throws if the clock is wrong, or if a saved plan no longer matches the decision. */
+async function readAndDecide(
+  session: Session,
+  request: EvaluateOptions,
+  { keepsSchedules }: RunOptions,
+  limits: TickLimits,
+): Promise<TickDecision> {
   const { saved } = session;
-  const { lease, isolation, keepsSchedules } = options;
-  const limits = limitsOf(session, options);
   const isDirectory = session.ref.kind === 'directory';
   // Preparing a state directory assigns UIDs and resource versions, so compare those first.
   if (saved && isDirectory) await assertPlanIsCurrent(await evaluate(session, request), request, false);
   await prepareStore(session);
 
-  // Read and decide. Sweeps of large lists wait for a second pass, except with a saved plan or a dry run.
+  // A saved plan and a dry run show all changes in one pass.
+  const mayPostpone = !saved && !session.options.dryRun;
   const postponedSweeps = new Set<string>();
   const decided = await evaluate(session, {
     ...request,
-    ...(!saved && !session.options.dryRun && { postponedSweeps }),
+    ...(mayPostpone && { postponedSweeps }),
     ...(keepsSchedules && { reads: { withEdits: session.kinds.map(({ resource }) => resource) } }),
   }).finally(() => session.ports.isStopped() && limits.isStopped()); // Logs a signal that ended the reads.
+
   assertClockIsNotAhead(session);
   warnIfTimeIsAhead(session);
   await assertPlanIsCurrent(decided, request, isDirectory);
   if (request.shard === undefined) noteEmptySelection(decided);
+  return { decided, postponedSweeps };
+}
 
-  const checked = check(decided);
-  const kept = keepsSchedules ? keepSchedules(session.store, decided.tick) : undefined;
-  const following = followingDrivers(session.drivers, session.settings);
-  const isDryRun = Boolean(session.options.dryRun);
-  const { store, orders } = trackCreatedOrders(kept?.store ?? session.store, following, isDryRun);
+interface AppliedPasses {
+  readonly mainPass: AppliedPass;
+  /** False if the tick was stopped before the main pass had written everything. */
+  readonly isWhole: boolean;
+  readonly followUp: LaterPass | undefined;
+}
 
-  // If a later pass fails, the results of the earlier ones are still reported.
-  const later: LaterPass[] = [];
-  async function addPass(decide: () => Promise<Evaluation | undefined>): Promise<void> {
-    try {
-      const decision = await decide();
-      if (decision)
-        later.push(await apply(store, check(decision), limits, { ...options, onProgress: undefined }));
-    } catch (error) {
-      if (!(error instanceof MinutehandError)) throw error;
-      later.push(error);
-    }
-    request.onPhaseEnd?.('apply');
-  }
+/**
+ * Applies the main pass, and then starts the orders that it has created: a Plan's new BackupJob gets its Job in the
+ * same tick. If one namespace's writes are slow, the follow-up begins without it, and leaves its orders to the next tick.
+ */
+async function applyAndFollowUp(
+  context: PassContext,
+  checked: CheckedPass,
+  createdOrders: () => readonly KubeObject[],
+  onSchedule: RunOptions['onProgress'],
+): Promise<AppliedPasses> {
+  const { request, limits, options } = context;
+  let followUp: Promise<LaterPass | undefined> | undefined;
 
-  // The follow-up starts the orders that this tick has created. It leaves those of a slow namespace to the next tick.
-  let followUp: Promise<void> | undefined;
-  function beginFollowUp(): void {
-    const ready = orders().filter(
-      ({ metadata }) => isolation?.queue.isIdle(metadata.namespace ?? '') ?? true,
-    );
+  function beginFollowUpOnce(): void {
+    const isIdle = ({ metadata }: KubeObject): boolean =>
+      options.isolation?.queue.isIdle(metadata.namespace ?? '') ?? true;
+    const ready = createdOrders().filter(isIdle);
     if (followUp !== undefined || ready.length === 0 || limits.isStopped()) return;
-    followUp = addPass(() => decideFollowUp(checked, ready, request.reading));
+    followUp = runLaterPass(context, () => decideFollowUp(checked, ready, request.reading));
     // It is awaited once the slow namespaces have finished.
     followUp.catch(() => undefined);
   }
 
-  // Apply and follow up.
-  const slots = await apply(store, checked, limits, options, beginFollowUp);
-  const isWhole = !(slots.report.partial && limits.isStopped());
+  const mainPass = await applyPass(context, checked, { onSchedule, onWaiting: beginFollowUpOnce });
+  const isWhole = !(mainPass.report.partial && limits.isStopped());
   request.onPhaseEnd?.('apply');
-  beginFollowUp();
-  await followUp;
-
-  // Sweep.
-  if (postponedSweeps.size > 0 && !limits.isStopped() && !limits.isOutOfTime()) {
-    await addPass(async () => {
-      const swept = await evaluate(
-        sweepSession(session, postponedSweeps, slots, limits.isOutOfTime),
-        request,
-      );
-      return limits.isOutOfTime() ? undefined : swept;
-    });
-  }
-  const result = buildTickResult(slots, later, isWhole, lease?.lag);
-  const mayRemove = options.isHealthOff && !limits.isStopped() && !limits.isOutOfTime();
-  const unremoved = mayRemove
-    ? await writeConditions(session, conditionRemovals(session, decided.tick), isolation)
-    : [];
-  return { ...result, diagnostics: [...result.diagnostics, ...unremoved], keptSchedules: kept?.lists };
+  beginFollowUpOnce();
+  return { mainPass, isWhole, followUp: await followUp };
 }
 
-type Limits = Readonly<Record<'isStopped' | 'isOutOfTime', () => boolean>>;
-
-/** Returns the checks for stopping and for the cleanup time budget. Each logs a warning the first time it is true. */
-function limitsOf(
-  { ports, config, notices }: Session,
-  { lease, startedMs = ports.clock() }: RunOptions,
-): Limits {
-  const logged = new Set<string>();
-  const elapsedMs = (): number => ports.clock() - startedMs;
-  function stop(what: string, why: string): true {
-    if (!logged.has(why))
-      notices.push(notice(`${what} stopped after ${Math.round(elapsedMs() / 1000)} s: ${why}`, 'warning'));
-    logged.add(why);
-    return true;
-  }
-  return {
-    isStopped: () =>
-      (ports.isStopped() && stop('the tick', "it received a signal, for example at its pod's deadline")) ||
-      (lease?.isLost() === true && stop('the tick', 'its Lease was taken over or could not be renewed')),
-    isOutOfTime: () =>
-      elapsedMs() >= (config.cleanupTimeMs ?? Infinity) &&
-      stop('cleanup', 'budgets.cleanupTime is used up; if this repeats, give the tick more CPU or time'),
-  };
-}
-
-/** Withholds the changes that fail the self-check. A saved plan must pass as a whole. */
-function check(evaluation: Evaluation): Omit<AppliedPass, 'report'> {
-  const { tick, input, saved } = evaluation;
-  const { changeSet, problems } = dropUnsafeChanges(tick.reconciliation.changeSet, tick);
-  const diagnostics = [...tick.diagnostics, ...problems];
-  if (changeSet === undefined || (saved && problems.length > 0))
-    throw diagnosticError('SelfCheckFailed', [...input.diagnostics, ...diagnostics]);
-  const reconciliation = { ...tick.reconciliation, changeSet };
-  const passedSelfCheck = problems.length === 0;
-  return { ...evaluation, tick: { ...tick, reconciliation, diagnostics }, passedSelfCheck };
-}
-
-async function apply(
-  store: Store,
-  checked: Omit<AppliedPass, 'report'>,
-  limits: Limits,
-  {
-    lease,
-    isolation,
-    onProgress,
-    isHealthOff = true,
-    toleratesRejections = false,
-    toleratesNamespaceOutage = false,
-  }: RunOptions,
-  onWaiting?: () => void,
-): Promise<AppliedPass> {
-  await lease?.renewIfDue();
-  const options = {
-    ...limits,
-    isWithheld: withheldWrites(checked, !isHealthOff),
-    toleratesRejections,
-    toleratesNamespaceOutage,
-    reuseBudget: !checked.saved && checked.passedSelfCheck,
-    onSchedule: onProgress,
-    isolation,
-    onWaiting,
-  };
-  const report = await applyChangeSet(store, checked.tick.reconciliation, options);
-  return { ...checked, report, diagnostics: checked.store.diagnostics() };
-}
-
-/** The cleanup pass reads only the swept namespaces, creates no runs and gets the unused delete budget. */
-function sweepSession(
+/** Once health is turned off, the conditions that earlier ticks wrote would stay as they are for ever. */
+async function removeHealthConditions(
+  { limits, options }: PassContext,
   session: Session,
-  swept: ReadonlySet<string>,
-  { report }: AppliedPass,
-  isCancelled: () => boolean,
-): Session {
-  const { kinds, settings } = session;
-  const drivers = session.drivers.filter(({ archives }) => archives !== undefined);
-  const types = [...kinds.map(({ resource }) => resource), ...drivers.flatMap(({ orders }) => orders)];
-  const namespaces = swept.has('') ? undefined : [...swept].sort();
-  const deletes = [...report.schedules, ...report.retention]
-    .flatMap(({ applied }) => applied)
-    .filter(({ change, state }) => change.verb === 'delete' && state === 'done').length;
-  const left = settings.maxDeletes !== undefined && {
-    maxDeletes: Math.max(0, settings.maxDeletes - deletes),
-  };
-  const reads = { isCancelled, sweep: { types, namespaces } };
-  return { ...session, drivers, reads, settings: { ...settings, maxCreates: 0, isSweep: true, ...left } };
+  { tick }: Evaluation,
+): Promise<readonly Diagnostic[]> {
+  if (!options.isHealthOff || limits.isStopped() || limits.isOutOfTime()) return [];
+  return writeConditions(session, conditionRemovals(session, tick), options.isolation);
 }

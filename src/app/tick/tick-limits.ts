@@ -1,0 +1,34 @@
+import type { Session } from '#app/load/session.ts';
+import { notice } from '#app/result.ts';
+import type { HeldLease } from './lease.ts';
+
+export interface TickLimits {
+  /** The tick has received a signal or lost its Lease, and must write nothing more. */
+  readonly isStopped: () => boolean;
+  /** The time for cleanup is used up. Due runs still start. */
+  readonly isOutOfTime: () => boolean;
+}
+
+/** Returns the checks for stopping and for the cleanup time budget. Each logs a warning the first time it is true. */
+export function tickLimits(
+  { ports, config, notices }: Session,
+  lease: HeldLease | undefined,
+  startedMs = ports.clock(),
+): TickLimits {
+  const logged = new Set<string>();
+  const elapsedMs = (): number => ports.clock() - startedMs;
+  function stop(what: string, why: string): true {
+    if (!logged.has(why))
+      notices.push(notice(`${what} stopped after ${Math.round(elapsedMs() / 1000)} s: ${why}`, 'warning'));
+    logged.add(why);
+    return true;
+  }
+  return {
+    isStopped: () =>
+      (ports.isStopped() && stop('the tick', "it received a signal, for example at its pod's deadline")) ||
+      (lease?.isLost() === true && stop('the tick', 'its Lease was taken over or could not be renewed')),
+    isOutOfTime: () =>
+      elapsedMs() >= (config.cleanupTimeMs ?? Infinity) &&
+      stop('cleanup', 'budgets.cleanupTime is used up; if this repeats, give the tick more CPU or time'),
+  };
+}
