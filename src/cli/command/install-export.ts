@@ -1,9 +1,8 @@
 /** The part of `install` that handles `--export`. */
 
 import type { ExitCode } from '#app/exit-code.ts';
-import { shownPath, VALUES_FILE } from '#app/export/directory.ts';
 import { type ExportDocument, exportManifests } from '#app/export/export.ts';
-import { invalidOptions } from '#app/result.ts';
+import { assertFlagsApply, type RejectedFlags } from '#app/export/flags.ts';
 import type { outputFlags } from '#cli/args/flags.ts';
 import type { FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
@@ -11,33 +10,10 @@ import { installPreviewText } from '#cli/output/install-text.ts';
 import { presentResult } from '#cli/output/present.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 
-const VALUE_FLAGS = ['set', 'values'] as const;
-const CLUSTER_FLAGS = ['kubeconfig', 'context', 'force-conflicts'] as const;
-type RejectedFlag = 'slack' | (typeof VALUE_FLAGS | typeof CLUSTER_FLAGS)[number];
-
-interface Flags extends FlagValues<typeof outputFlags>, Readonly<Partial<Record<RejectedFlag, unknown>>> {
+interface Flags extends FlagValues<typeof outputFlags>, RejectedFlags {
   readonly bucket?: string;
   readonly 'jobs-in'?: readonly string[];
   readonly 'dry-run': boolean;
-}
-
-function assertFlagsApply(flags: Flags, directory: string): void {
-  function isGiven(name: RejectedFlag): boolean {
-    const value = flags[name];
-    return Array.isArray(value) ? value.length > 0 : Boolean(value);
-  }
-  const file = shownPath(directory, VALUES_FILE);
-  if (directory === '-') throw invalidOptions('--export cannot write to standard output; name a directory');
-  if (isGiven('slack'))
-    throw invalidOptions(
-      `--slack cannot be used with --export, which writes no Secret; put the URL into a Secret of your own, and set notifications.existingSecret in ${file}`,
-    );
-  const ofValues = VALUE_FLAGS.find(isGiven);
-  if (ofValues)
-    throw invalidOptions(`--${ofValues} cannot be used with --export; put the values into ${file}`);
-  const ofCluster = CLUSTER_FLAGS.find(isGiven);
-  if (ofCluster)
-    throw invalidOptions(`--${ofCluster} cannot be used with --export, which uses no cluster; remove it`);
 }
 
 function outcomeText({ dryRun, directory, changedFiles }: ExportDocument): string {

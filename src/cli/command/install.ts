@@ -1,8 +1,8 @@
-import { readDuration, readNamespace, readText, urlProblem } from '#app/config/parsers.ts';
+import { readDuration, readNamespace, readText } from '#app/config/parsers.ts';
 import { readBucket } from '#app/install/bucket.ts';
 import { type InstallDialog, type InstallDocument, install } from '#app/install/install.ts';
+import { parseSlackUrl } from '#app/install/slack-url.ts';
 import { sinkNames } from '#app/notify/delivery-text.ts';
-import { invalidOptions } from '#app/result.ts';
 import {
   clusterFlags,
   defaultFlag,
@@ -115,14 +115,6 @@ function podLogsQuestion({ confirm, stderr }: Io, flags: Flags): InstallDialog['
   };
 }
 
-/** The chart is stricter than the parser of URLs, and its error would name a value that the user has not set. */
-function slackUrlProblem(url: string): string | undefined {
-  if (/\s/.test(url)) return 'must be one URL';
-  const problem = urlProblem(url);
-  if (problem !== undefined || /^https?:\/\/[^#]+$/.test(url)) return problem;
-  return 'must start with https:// or http://, and contain no #';
-}
-
 async function readSlackUrl(io: Io, given: string | undefined): Promise<string | undefined> {
   if (given === undefined) return undefined;
   let text = given;
@@ -130,10 +122,7 @@ async function readSlackUrl(io: Io, given: string | undefined): Promise<string |
     text =
       (await io.askSecret?.("The webhook's URL (not shown):")) ??
       new TextDecoder().decode(await io.readStdin());
-  const url = text.trim();
-  const problem = slackUrlProblem(url);
-  if (problem !== undefined) throw invalidOptions(`the value of --slack ${problem}`);
-  return url;
+  return parseSlackUrl(text);
 }
 
 function dialogOf(io: Io, flags: Flags, { startWriting }: Interrupts): InstallDialog {
