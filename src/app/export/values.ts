@@ -7,6 +7,7 @@ import { firstValues, nextValues, type ValueFlags } from '#app/install/values.ts
 import { invalidOptions } from '#app/result.ts';
 import { withoutUrlPaths } from '#core/mask/known-secrets.ts';
 import { isError } from '#core/model/diagnostic.ts';
+import { sameValue } from '#core/object/canonical.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { asObject, fieldAt, scalarTextsAt } from '#core/object/value-at.ts';
 import { parseData, parseDocuments } from '#source/parse-data.ts';
@@ -24,10 +25,19 @@ export function valuesText({ toYaml }: YamlWriter, values: JsonObject): string {
   return `${header}\n${toYaml(values)}`;
 }
 
+function withFlags(values: JsonObject, { bucket, jobsIn = [] }: Partial<FirstFlags>): JsonObject {
+  return nextValues(values, { bucket, jobsIn, slackUrl: undefined, given: NOTHING_GIVEN });
+}
+
+/** A script can repeat the first command, as long as the file agrees with its flags. */
+function wouldChange(values: JsonObject, flags: Partial<FirstFlags>): boolean {
+  return !sameValue(withFlags(values, flags), withFlags(values, {}));
+}
+
 function createValues({ bucket, jobsIn }: FirstFlags): JsonObject {
   if (bucket !== undefined && jobsIn.length === 0)
     throw invalidOptions('--bucket needs the namespace of your databases; add --jobs-in NAMESPACE');
-  return nextValues(firstValues(false), { bucket, jobsIn, slackUrl: undefined, given: NOTHING_GIVEN });
+  return withFlags(firstValues(false), { bucket, jobsIn });
 }
 
 /** Helm 3 and 4 handle duplicate keys and multiple documents differently. */
@@ -44,15 +54,19 @@ export function readValues({ name, texts }: ExportDirectory, flags: FirstFlags):
   const file = shownPath(name, VALUES_FILE);
   const text = texts.get(VALUES_FILE);
   if (text === undefined) return createValues(flags);
-  if (flags.bucket !== undefined)
+  const values = parseValues(file, text);
+  if (wouldChange(values, { bucket: flags.bucket }))
     throw unchanged(
       `--bucket only creates ${file}; set backups.bucket there, and repeat the command without flags`,
     );
-  if (flags.jobsIn.length > 0)
+  // With an empty list, --jobs-in would change nothing, but would seem to limit the export to its namespace.
+  const permitted = scalarTextsAt(values, 'workloadNamespaces');
+  const isListed = flags.jobsIn.every((namespace) => permitted.includes(namespace));
+  if (!isListed || wouldChange(values, { jobsIn: flags.jobsIn }))
     throw unchanged(
       `--jobs-in only creates ${file}; there, add the namespace to workloadNamespaces and cronJob to handover, and repeat the command without flags`,
     );
-  return parseValues(file, text);
+  return values;
 }
 
 /** The APIs that the chart would see in the cluster. Without Cozystack's, it would render four more of that platform's CRDs. */
