@@ -8,7 +8,7 @@ import type { Ports } from '#app/ports.ts';
 import { MinutehandError, rejected, type UseCaseResult } from '#app/result.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
 import { VERSION } from '#app/version.ts';
-import type { JsonObject } from '#core/object/object.ts';
+import type { Json, JsonObject } from '#core/object/object.ts';
 import { replaceFiles } from '#source/files/replace-files.ts';
 import { BUILT_CHART, type ProgramArchive, packProgram } from '#source/program-archive.ts';
 import {
@@ -19,8 +19,9 @@ import {
   shownPath,
   VALUES_FILE,
 } from './directory.ts';
-import { generatedFiles, kustomizationText, MAIN_FILE, type YamlWriter } from './files.ts';
+import { generatedFiles, kustomizationText, MAIN_FILE, removedCrds, type YamlWriter } from './files.ts';
 import { exportNotices } from './notices.ts';
+import { valueErrors } from './value-errors.ts';
 import {
   assertHasNoSecret,
   assertHasNoVariable,
@@ -64,6 +65,13 @@ async function readEarlierExport(ports: Ports, { name, texts }: ExportDirectory)
   return { earlierVersion, earlierSummary: summarize(ports, manifest) ?? null };
 }
 
+async function locatedErrors(ports: Ports, { name, texts }: ExportDirectory): Promise<readonly string[]> {
+  const text = texts.get(VALUES_FILE);
+  if (text === undefined) return [];
+  const schema: Json = JSON.parse(await ports.readText(`${BUILT_CHART}/values.schema.json`));
+  return valueErrors(shownPath(name, VALUES_FILE), text, schema);
+}
+
 async function renderChart(
   ports: ExportPorts,
   directory: ExportDirectory,
@@ -91,6 +99,14 @@ async function renderChart(
   const rendering = await helm.attempt(args, hasFile ? undefined : values);
   if (ports.isStopped()) throw new MinutehandError('Stopped');
   if (rendering.ok) return rendering.output;
+  const errors = await locatedErrors(ports, directory);
+  if (errors.length > 0)
+    throw new MinutehandError(
+      'InvalidOptions',
+      'nothing was changed: the chart rejects the values',
+      [],
+      errors,
+    );
   const place = hasFile ? `: ${shownPath(directory.name, VALUES_FILE)}` : '';
   throw helmError('InvalidOptions', `nothing was changed${place}`, rendering.problem);
 }
@@ -149,6 +165,6 @@ export async function exportManifests(
     summary,
     changedFiles: [...files.keys()],
   };
-  const notices = exportNotices(summary, earlier.earlierSummary);
+  const notices = exportNotices(summary, earlier.earlierSummary, removedCrds(directory.texts, generated));
   return { status: 'complete', diagnostics: [], notices, document: () => document };
 }

@@ -67,6 +67,20 @@ function keptText(writer: YamlWriter, documents: string): string {
   return KEPT_WARNING + streamOf(writer, [NAMESPACE, ...crds]);
 }
 
+function crdKindsIn(files: ReadonlyMap<string, string>): readonly string[] {
+  const { objects } = parseFile(KEPT_FILE, files.get(KEPT_FILE) ?? '');
+  return objects.flatMap(({ object }) => textAt(object.spec, 'names', 'kind') ?? []);
+}
+
+/** The kinds whose CRDs only the earlier files have. */
+export function removedCrds(
+  earlier: ReadonlyMap<string, string>,
+  next: ReadonlyMap<string, string>,
+): readonly string[] {
+  const kept = crdKindsIn(next);
+  return crdKindsIn(earlier).filter((kind) => !kept.includes(kind));
+}
+
 /** @param program undefined with an own image */
 export function generatedFiles(
   writer: YamlWriter,

@@ -2,6 +2,7 @@
 
 import type { ReleaseSummary } from '#app/install/summary.ts';
 import { type Notice, notice } from '#app/result.ts';
+import { listed } from '#core/text/plural.ts';
 
 const FIRST_NOTES: readonly Notice[] = [
   notice(
@@ -29,8 +30,20 @@ function warningsOf(after: ReleaseSummary, before: ReleaseSummary | null): reado
   return warnings;
 }
 
+function crdWarnings(kinds: readonly string[]): readonly string[] {
+  if (kinds.length === 0) return [];
+  return [
+    `kept.yaml no longer has the CRDs of ${listed(kinds, kinds.length)}; Flux and Argo CD leave them in the cluster, and deleting them there deletes all objects of those kinds`,
+  ];
+}
+
 /** @param before null for a first export */
-export function exportNotices(after: ReleaseSummary, before: ReleaseSummary | null): readonly Notice[] {
-  const warnings = warningsOf(after, before).map((one) => notice(one, 'warning'));
+export function exportNotices(
+  after: ReleaseSummary,
+  before: ReleaseSummary | null,
+  removedCrds: readonly string[],
+): readonly Notice[] {
+  const texts = [...warningsOf(after, before), ...crdWarnings(removedCrds)];
+  const warnings = texts.map((one) => notice(one, 'warning'));
   return before === null ? [...warnings, ...FIRST_NOTES] : warnings;
 }

@@ -120,7 +120,8 @@ describe.skipIf(!HELM)('install --export (needs helm)', { timeout: 120_000 }, ()
     ['notifications: { url: "https://hooks.example/SECRET" }', 'notifications.existingSecret'],
     ['heartbeat: { url: "https://ping.example/SECRET" }', 'heartbeat.existingSecret'],
     ['shards: [1', 'minutehand/values.yaml'],
-    ['shard: 2', 'shard'],
+    ['shard: 2', 'minutehand/values.yaml:1: the chart has no value shard; did you mean "shards"?'],
+    ['notifications: { urll: "https://hooks.example/SECRET" }', 'did you mean "url"?'],
     ['extraArgs: [--no-such-flag]', 'no tick could run'],
     [`backups: { claim: "\${CLAIM}" }`, 'claim'],
     [`backups: { bucket: "backups/\${CLUSTER}" }`, 'Flux does not substitute'],
@@ -144,12 +145,29 @@ describe.skipIf(!HELM)('install --export (needs helm)', { timeout: 120_000 }, ()
   });
 
   test.each([
-    ['handover: [cronJob]\nworkloadNamespaces: [shop]', 'removes the strategies'],
     [BACKUPS, 'each handed-over CronJob stops running'],
     ['handover: [cronJob]\nbackups: { bucket: backups }', 'any pod in every namespace'],
   ])('a change of the values to %j gives the one warning: %s', async (values, warning) => {
     const { stderr } = await runExport(await withValues(values));
     expect(stderr.split('warning:')).toEqual(['', expect.stringContaining(warning)]);
+  });
+
+  test('turning backups off warns of the strategies, and names the CRDs that leave kept.yaml', async () => {
+    const { stderr } = await runExport(await withValues('handover: [cronJob]\nworkloadNamespaces: [shop]'));
+    expect(stderr.split('warning:')).toEqual([
+      '',
+      expect.stringContaining('removes the strategies'),
+      expect.stringContaining('no longer has the CRDs of BackupJob, Backup, Plan and RestoreJob;'),
+    ]);
+  });
+
+  test('repeating the first command with its flags changes nothing', async () => {
+    const tree = await firstExport();
+    expect(await runExport(tree, WITH_BACKUPS)).toMatchObject({
+      code: 0,
+      tree,
+      stdout: expect.stringContaining('is up to date'),
+    });
   });
 
   test('an own image leaves program.yaml without objects, and is named in a warning', async () => {
