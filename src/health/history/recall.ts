@@ -2,7 +2,8 @@ import { startOfRun } from '#core/decide/stuck-run.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { inferredRun, isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import { hasResult, RECENT_RECORDS, type SeriesHistory, type SlotRecord, wasStuck } from './records.ts';
+import { hasResult, RECENT_RECORDS, type SeriesHistory, type SlotRecord } from './records.ts';
+import { wasStuck } from './stored-causes.ts';
 
 const GONE: KubeObject = { apiVersion: '', kind: 'run', metadata: { name: '' } };
 

@@ -4,20 +4,20 @@ import { compacted } from './compact.ts';
 import { keyOfRecord } from './recall.ts';
 import { recordRuns, runsByKey, type SeriesView, storedCause, withRunRecord } from './record-runs.ts';
 import { hasResult, isOfRun, RECENT_RECORDS, type SeriesHistory, type SlotRecord } from './records.ts';
+import { RUN_DELETED } from './stored-causes.ts';
 import { withStuckRuns } from './stuck-runs.ts';
 
 /** The most slots that one tick records one by one. */
 const MAX_SLOTS = 1500;
 /** The status and a run may disagree about its end by this many seconds. */
 const END_SECONDS = 5;
-const DELETED = 'the run was deleted without a recorded success';
 
 /** The runs that exist, and the latest failures that a history limit has deleted. */
 function firstRecords(view: SeriesView): readonly SlotRecord[] {
   const slots = view.deletedFailures?.().slice(0, RECENT_RECORDS) ?? [];
   const deleted = slots.map((slot): SlotRecord => {
     const cause = slot === view.handled ? storedCause(view.causeOfDeleted(slot)) : undefined;
-    return { outcome: 'failed', slot, last: slot, count: 1, cause: cause ?? DELETED };
+    return { outcome: 'failed', slot, last: slot, count: 1, cause: cause ?? RUN_DELETED };
   });
   return [...recordRuns([], view, 0), ...deleted].sort((a, b) => a.slot - b.slot);
 }
@@ -168,7 +168,7 @@ function recordDeletedRuns(
     const isFailure =
       counted === 'failed' || (view.recordsEverySuccess && hasStarted && success < slot && !one.isManual);
     if (!isFailure) return { ...one, outcome: 'unknown' };
-    const cause = one.cause ?? storedCause(view.causeOfDeleted(slot)) ?? DELETED;
+    const cause = one.cause ?? storedCause(view.causeOfDeleted(slot)) ?? RUN_DELETED;
     return { ...one, outcome: 'failed', cause };
   };
   return ended.reduce((records, one) => {

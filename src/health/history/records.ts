@@ -101,15 +101,6 @@ export function isOfRun(record: SlotRecord): boolean {
   return hasResult(record) || record.startedAt !== undefined;
 }
 
-/** Stored causes that rules look for. The last two are followed by the run's problem, if that is known. */
-export const WAS_BUSY = 'an earlier run was still active';
-export const BEHIND_STUCK_RUN = 'an earlier run was stuck';
-export const WAS_STUCK = 'its run was stuck';
-
-export function wasStuck({ cause }: SlotRecord): boolean {
-  return cause?.startsWith(WAS_STUCK) === true;
-}
-
 /** Unless the history is current, the message says what health was judged by instead. */
 export interface HistoryState {
   readonly state: 'current' | 'stale' | 'missing' | 'damaged' | 'unreadable';

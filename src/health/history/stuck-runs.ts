@@ -4,11 +4,8 @@ import { STUCK_SECONDS } from '#core/decide/stuck-run.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { keyOfRecord } from './recall.ts';
 import { type SeriesView, storedCause } from './record-runs.ts';
-import { BEHIND_STUCK_RUN, isOfRun, type SlotRecord, WAS_BUSY, WAS_STUCK, wasStuck } from './records.ts';
-
-function withPrefix(prefix: string, cause: string | undefined): string | undefined {
-  return storedCause(cause === undefined ? prefix : `${prefix}: ${cause}`);
-}
+import { isOfRun, type SlotRecord } from './records.ts';
+import { behindStuckRunCause, reasonOf, stuckCause, wasStuck } from './stored-causes.ts';
 
 /** Whether a run has outlasted its following slot by an hour. */
 export function isFarOverdue(slot: Instant, seconds: number, next: SeriesView['next']): boolean {
@@ -21,7 +18,7 @@ function longestUsualSeconds(records: readonly SlotRecord[]): number {
 }
 
 function markedAsStuck(record: SlotRecord): SlotRecord {
-  return wasStuck(record) ? record : { ...record, cause: withPrefix(WAS_STUCK, record.cause) };
+  return wasStuck(record) ? record : { ...record, cause: storedCause(stuckCause(record.cause)) };
 }
 
 /** Whether an unfinished run still has a problem, long after it should have ended. */
@@ -46,8 +43,12 @@ function withEarlierProblem(record: SlotRecord, before: readonly SlotRecord[], v
   return markedAsStuck({ ...record, outcome: 'missed', cause: earlier.cause });
 }
 
-function isBehindStuckRun({ cause }: SlotRecord): boolean {
-  return cause?.startsWith(BEHIND_STUCK_RUN) === true;
+function isBehindActiveRun(record: SlotRecord): boolean {
+  return reasonOf(record) === 'busy';
+}
+
+function isBehindStuckRun(record: SlotRecord): boolean {
+  return reasonOf(record) === 'behindStuckRun';
 }
 
 /**
@@ -57,16 +58,16 @@ function isBehindStuckRun({ cause }: SlotRecord): boolean {
 function withBlockedSlots(records: readonly SlotRecord[], view: SeriesView): readonly SlotRecord[] {
   const holder = records.findLastIndex((one) => isOfRun(one) && !one.isManual);
   const later = records.slice(holder + 1);
-  if (!later.some(({ cause }) => cause === WAS_BUSY)) return records;
+  if (!later.some(isBehindActiveRun)) return records;
   const stuck = view.stuckRun?.();
   // The run may have ended since its last slot was recorded.
   const cause = stuck?.cause
-    ? withPrefix(BEHIND_STUCK_RUN, stuck.cause)
+    ? storedCause(behindStuckRunCause(stuck.cause))
     : later.findLast(isBehindStuckRun)?.cause;
   if (stuck === undefined && cause === undefined) return records;
-  const lost = { outcome: 'missed', cause: cause ?? BEHIND_STUCK_RUN } as const;
+  const lost = { outcome: 'missed', cause: cause ?? behindStuckRunCause() } as const;
   const relabelled = later.map((one) =>
-    one.cause === WAS_BUSY || isBehindStuckRun(one) ? { ...one, ...lost } : one,
+    isBehindActiveRun(one) || isBehindStuckRun(one) ? { ...one, ...lost } : one,
   );
   return [...records.slice(0, holder + 1), ...relabelled];
 }

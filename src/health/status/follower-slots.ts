@@ -8,11 +8,9 @@ import { dueSlotsOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { type Instant, instant, latestOf } from '#core/time/instant.ts';
 import { TICK_SECONDS } from '#core/time/units.ts';
+import { behindPredecessorCause, reasonOf } from '#health/history/stored-causes.ts';
 import type { HealthContext } from './health.ts';
 import type { RunSeries } from './run-series.ts';
-
-/** Run histories store these words, and are searched for them. */
-export const HAD_NO_SUCCESS = 'had not succeeded';
 
 export interface FollowerFacts {
   readonly entry: Entry;
@@ -56,8 +54,9 @@ export function wasReleased(facts: FollowerFacts, slot: Instant): boolean {
 function lostToPredecessor(facts: FollowerFacts, slot: Instant): string | undefined {
   const { predecessor, series, context } = facts;
   const record = context.recordsOf(series.name).find((one) => one.slot <= slot && slot <= one.last);
-  const isLost = record?.cause?.includes(HAD_NO_SUCCESS) || !wasReleased(facts, slot);
-  return isLost ? `${predecessor.label} ${HAD_NO_SUCCESS}` : undefined;
+  const isRecorded = record !== undefined && reasonOf(record) === 'behindPredecessor';
+  const isLost = isRecorded || !wasReleased(facts, slot);
+  return isLost ? behindPredecessorCause(predecessor.label) : undefined;
 }
 
 /**

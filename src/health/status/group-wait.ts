@@ -11,22 +11,13 @@ import { excludedSeconds } from '#core/slot/calendar/excluded-time.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { type Instant, instant, later } from '#core/time/instant.ts';
 import { TICK_SECONDS } from '#core/time/units.ts';
+import type { SlotRecord } from '#health/history/records.ts';
+import { behindMemberCause, behindStuckMemberCause, reasonOf } from '#health/history/stored-causes.ts';
 import { latestWarning } from './causes.ts';
 import { busyPeriod, type Turn } from './group-turns.ts';
-import {
-  type Diagnosis,
-  FOR_TOO_LONG,
-  type HealthContext,
-  MAX_HOLD_SECONDS,
-  type RunFacts,
-  TICKS_STOPPED,
-  WAS_SUSPENDED,
-} from './health.ts';
+import { type Diagnosis, type HealthContext, MAX_HOLD_SECONDS, type RunFacts } from './health.ts';
 import { diagnoseHeld, diagnoseSeries } from './judge.ts';
 import type { RunSeries } from './run-series.ts';
-
-/** Run histories store these words, and are searched for them. */
-const HAD_GROUP = 'had the concurrency group';
 
 interface MemberFacts {
   readonly entry: Entry;
@@ -64,8 +55,14 @@ function turnsAhead(facts: MemberFacts, slot: Instant, since: Instant): readonly
 function hasHadTurn({ series, context }: MemberFacts, since: Instant): boolean {
   if ((series.createError ?? context.startError) !== undefined) return true;
   const latest = context.recordsOf(series.name).at(-1);
-  if (latest?.outcome === 'missed' && latest.last >= since && latest.cause !== TICKS_STOPPED) return true;
+  if (latest?.outcome === 'missed' && latest.last >= since && reasonOf(latest) !== 'ticksStopped')
+    return true;
   return latestWarning(series.object, context.evidence, since - 1)?.startsWith('FailedCreate') === true;
+}
+
+function isBehindMember(record: SlotRecord): boolean {
+  const reason = reasonOf(record);
+  return reason === 'behindMember' || reason === 'behindStuckMember';
 }
 
 /** Names the member that kept a slot from starting, if one did. */
@@ -75,16 +72,15 @@ function lostTurn(facts: MemberFacts, slot: Instant): string | undefined {
   const record = context
     .recordsOf(series.name)
     .find((one) => one.slot <= slot && slot <= one.last && !one.isManual);
-  if (end <= context.now && record?.outcome === 'skipped' && record.cause?.includes(HAD_GROUP))
-    return record.cause;
+  if (end <= context.now && record?.outcome === 'skipped' && isBehindMember(record)) return record.cause;
   // The member's own later run did not hold this slot.
   const isOwnLater = ({ member, from }: Turn): boolean =>
     member.metadata.uid === series.object.metadata.uid && from >= slot;
   const first = turnsAhead(facts, slot, slot).findLast((turn) => !isOwnLater(turn));
   if (first === undefined || hasHadTurn(facts, slot)) return undefined;
-  const cause = `${kindAndName(first.member)} ${HAD_GROUP} ${group.name}`;
+  const member = kindAndName(first.member);
   const isTooLong = Math.min(first.until, context.now) - first.from > allowedSeconds([first]);
-  return isTooLong ? `${cause} ${FOR_TOO_LONG}` : cause;
+  return isTooLong ? behindStuckMemberCause(member, group.name) : behindMemberCause(member, group.name);
 }
 
 /** One turn lasted from the slot's first tick to its last. */
@@ -121,7 +117,7 @@ function startOfWait(turns: readonly Turn[], since: Instant): Instant {
 /** With a deadline, a member starves even in a group that is often free. Slots that a pause has skipped do not count. */
 function startOfLosses({ series, context }: MemberFacts, since: Instant): Instant {
   const records = context.recordsOf(series.name);
-  const excused = records.findLast(({ cause }) => cause === WAS_SUSPENDED);
+  const excused = records.findLast((record) => reasonOf(record) === 'suspended');
   return later(since, excused && series.next(excused.last));
 }
 

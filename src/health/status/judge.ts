@@ -4,6 +4,7 @@ import { spanText } from '#core/text/span-text.ts';
 import { formatInstant, type Instant, instant, later, latestOf } from '#core/time/instant.ts';
 import { HOUR } from '#core/time/units.ts';
 import { deletedFailure } from '#health/history/recall.ts';
+import { reasonOf } from '#health/history/stored-causes.ts';
 import { excerpt } from '#kubernetes/pods/pod-cause.ts';
 import { judgeActiveRuns } from './active-runs.ts';
 import { type CauseAndLogs, deletedJobWarning, explainRun, latestWarning } from './causes.ts';
@@ -14,7 +15,6 @@ import {
   type HealthContext,
   isUnhealthyReason,
   NO_OUTCOME,
-  NOT_STARTED,
   type RunFacts,
   SUCCEEDED,
   withProblem,
@@ -69,7 +69,7 @@ function unreportedCause(
   if (startError !== undefined) return excerpt(startError);
   const latest = recordsOf(series.name).at(-1);
   const isOfSlot = latest?.outcome === 'missed' && latest.last >= due && !series.deferral?.isMoving;
-  return series.createError ?? (isOfSlot && latest.cause !== NOT_STARTED ? latest.cause : undefined);
+  return series.createError ?? (isOfSlot && reasonOf(latest) !== 'notStarted' ? latest.cause : undefined);
 }
 
 export function findOverdue(

@@ -8,18 +8,20 @@ import type { Verdict } from '#core/model/verdict.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { NoRun, SeriesView } from '#health/history/record-runs.ts';
-import { type SlotRecord, WAS_BUSY } from '#health/history/records.ts';
+import type { SlotRecord } from '#health/history/records.ts';
+import {
+  MISSED_DEADLINE,
+  MISSED_NEXT_SLOT,
+  NOT_STARTED,
+  reasonOf,
+  TICKS_STOPPED,
+  WAS_BUSY,
+  WAS_SUSPENDED,
+} from '#health/history/stored-causes.ts';
 import { judgeActiveRuns } from './active-runs.ts';
 import { type CauseAndLogs, deletedJobWarning, explainRun } from './causes.ts';
 import { withGonePod } from './gone-pod.ts';
-import {
-  type Diagnosis,
-  type HealthContext,
-  isUnhealthyReason,
-  NOT_STARTED,
-  TICKS_STOPPED,
-  WAS_SUSPENDED,
-} from './health.ts';
+import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
 import { findOverdue } from './judge.ts';
 import { explainRetry } from './retry.ts';
 import { outcomesOf, type RunSeries } from './run-series.ts';
@@ -52,8 +54,8 @@ function isInOutage(slot: Instant, verdict: AppliedVerdict | undefined): boolean
 }
 
 function notStarted(isLatest: boolean, startError: string | undefined): NoRun {
-  const limit = isLatest ? 'its deadline' : 'the next slot';
-  return { outcome: 'missed', cause: startError ?? `it did not start before ${limit}` };
+  const cause = isLatest ? MISSED_DEADLINE : MISSED_NEXT_SLOT;
+  return { outcome: 'missed', cause: startError ?? cause };
 }
 
 /** Says why the tick passed over a slot, if it did. */
@@ -146,7 +148,7 @@ function byGroup(
   const isOpen =
     found === undefined
       ? slot > (handled ?? 0) || hadNoTurn?.(slot)
-      : found.outcome === 'missed' && found.cause !== TICKS_STOPPED;
+      : found.outcome === 'missed' && reasonOf(found) !== 'ticksStopped';
   const cause = isOpen ? lostTurn?.(slot) : undefined;
   return cause === undefined ? undefined : { outcome: 'skipped', cause };
 }

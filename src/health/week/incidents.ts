@@ -1,9 +1,8 @@
 /** Groups a schedule's consecutive failed, lost and stuck slots into incidents. */
 
 import type { Instant } from '#core/time/instant.ts';
-import { type SlotRecord, wasStuck } from '#health/history/records.ts';
-import { HAD_NO_SUCCESS } from '#health/status/follower-slots.ts';
-import { FOR_TOO_LONG } from '#health/status/health.ts';
+import type { SlotRecord } from '#health/history/records.ts';
+import { reasonOf, wasStuck } from '#health/history/stored-causes.ts';
 import { splitLogs } from '#kubernetes/pods/pod-cause.ts';
 
 /** `stuck` counts the runs that succeeded long after their following slot, because they were stuck. */
@@ -18,10 +17,11 @@ export interface Incident extends Harm {
   readonly cause: string | undefined;
 }
 
-/** Whether the slot was missed, or skipped behind a first without a success or a stuck member of its group. */
-export function isLost({ outcome, cause = '' }: SlotRecord): boolean {
-  if (outcome !== 'skipped') return outcome === 'missed';
-  return cause.includes(HAD_NO_SUCCESS) || cause.endsWith(FOR_TOO_LONG);
+/** Whether the slot was missed, or skipped behind a predecessor without a success or a stuck member of its group. */
+export function isLost(record: SlotRecord): boolean {
+  if (record.outcome !== 'skipped') return record.outcome === 'missed';
+  const reason = reasonOf(record);
+  return reason === 'behindPredecessor' || reason === 'behindStuckMember';
 }
 
 export function isStuckSuccess(record: SlotRecord): boolean {

@@ -3,18 +3,18 @@
 import { firstAfter } from '#core/slot/search.ts';
 import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import { type SlotRecord, wasStuck } from '#health/history/records.ts';
+import type { SlotRecord } from '#health/history/records.ts';
+import { IN_ROUTINE_STOP, reasonOf, wasStuck } from '#health/history/stored-causes.ts';
 import { isFarOverdue } from '#health/history/stuck-runs.ts';
 import { type Period, partWithin, sharedSeconds } from './period.ts';
-
-export const IN_ROUTINE_STOP = 'the cluster had a routine stop';
 
 /** Nodes leave and return some minutes apart from the last and the first tick. */
 const MARGIN_SECONDS = 900;
 
 /** Whether the stop explains the outcome. A run that found no node fails only by its deadline. */
-function isExplained({ outcome, cause = '' }: SlotRecord): boolean {
-  if (outcome === 'failed') return cause.startsWith('DeadlineExceeded');
+function isExplained(record: SlotRecord): boolean {
+  const { outcome } = record;
+  if (outcome === 'failed') return reasonOf(record) === 'deadlineExceeded';
   return outcome !== 'succeeded' && outcome !== 'running';
 }
 

@@ -3,11 +3,11 @@
 import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant, later } from '#core/time/instant.ts';
 import type { SeriesHistory, SlotOutcome, SlotRecord } from '#health/history/records.ts';
-import { WAS_SUSPENDED } from '#health/status/health.ts';
+import { reasonOf } from '#health/history/stored-causes.ts';
 import { normalizedCause, splitLogs } from '#kubernetes/pods/pod-cause.ts';
 import { findIncidents, type Incident, isLost, isStuckSuccess } from './incidents.ts';
 import { type Period, partWithin, slotsIn } from './period.ts';
-import { IN_ROUTINE_STOP, withRoutineStops } from './routine-stops.ts';
+import { withRoutineStops } from './routine-stops.ts';
 
 const MAX_CAUSES = 3;
 
@@ -37,8 +37,9 @@ export interface TimedSeries extends SeriesHistory {
 }
 
 function isPlainSkip(record: SlotRecord): boolean {
-  const { outcome, cause } = record;
-  return outcome === 'skipped' && !isLost(record) && cause !== WAS_SUSPENDED && cause !== IN_ROUTINE_STOP;
+  if (record.outcome !== 'skipped' || isLost(record)) return false;
+  const reason = reasonOf(record);
+  return reason !== 'suspended' && reason !== 'routineStop';
 }
 
 function distinctCauses(records: readonly SlotRecord[]): readonly string[] {

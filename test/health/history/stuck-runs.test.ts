@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { WAS_BUSY } from '#health/history/records.ts';
+import { WAS_BUSY } from '#health/history/stored-causes.ts';
 import { withStuckRuns } from '#health/history/stuck-runs.ts';
 
 const HOUR = 3600;
