@@ -87,7 +87,7 @@ spec:
           command: [ sh, /scripts/storage/upload.sh ]
           envFrom:
             - secretRef:
-                name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}backup-{{ store }}'
             - prefix: ENCRYPTION_
               secretRef:
                 name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -119,7 +119,7 @@ spec:
           command: [ sh, /scripts/storage/download.sh ]
           envFrom:
             - secretRef:
-                name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
             - prefix: ENCRYPTION_
               secretRef:
                 name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -198,7 +198,7 @@ spec:
           command: [ sh, /scripts/storage/download.sh ]
           envFrom:
             - secretRef:
-                name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
             - prefix: ENCRYPTION_
               secretRef:
                 name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -235,7 +235,7 @@ spec:
           command: [ sh, /scripts/storage/check.sh ]
           envFrom:
             - secretRef:
-                name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
             - prefix: ENCRYPTION_
               secretRef:
                 name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -252,9 +252,14 @@ spec:
           command: [ sh, /scripts/storage/delete.sh ]
           envFrom:
             - secretRef:
-                name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
-            - secretRef:
-                name: '{% assign bucket = Replacement.Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
+            - prefix: OWN_
+              secretRef:
+                name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
+                optional: true
+            - prefix: REPLACEMENT_
+              secretRef:
+                name: 'backup-{{ Replacement.Artifacts | default: "s3" | split: "://" | first | split: " " | last }}'
                 optional: true
             - prefix: ENCRYPTION_
               secretRef:
@@ -2539,7 +2544,7 @@ spec:
         cat rclone.log >&2
         if is_archived; then
           fail "$uri$1 cannot be read back, because it was written to an archive tier. Remove that storage class or" \
-            "access tier from Secret backup-$backend. Use a lifecycle rule to archive older files."
+            "access tier from Secret backup-$store. Use a lifecycle rule to archive older files."
         fi
         if grep -q 'Failed to ' rclone.log; then cause=" ($(rclone_error))"; fi
         fail "$uri$1 cannot be read back as it was written$cause. Check the storage and the permission to read it."
@@ -2581,16 +2586,17 @@ spec:
       locate() { # URI [ADVICE]
         local advice="${2:-Correct the Backup or its BackupClass.}"
         uri=$1
-        backend=${uri%%://*}
+        store=${uri%%://*}
+        backend=${store%%-*}
         object=
         case $uri in
           */../*) fail "The URI $uri contains '..'. Correct the Backup or its BackupClass." ;;
           pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${uri#pvc://*/}} ;;
-          pvc://*) ;;
+          pvc://* | pvc-*) ;;
           ?*://?*/?*) if is_remote_backend "$backend"; then object=:$backend:${uri#*://}; fi ;;
         esac
         [ -n "$object" ] || fail "This strategy cannot use the URI '$uri'. $advice"
-        if ! on_volume; then use_backend "$backend" "$uri"; fi
+        if ! on_volume; then use_store "$store" "$uri"; fi
         case $object in
           *//*)
             if ! rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}"; then
@@ -2666,16 +2672,16 @@ spec:
         done
       }
 
-      use_backend() { # TYPE URI
-        local type="$1" address="$2" prefix
+      use_store() { # STORE URI
+        local type="${1%%-*}" secret="Secret backup-$1" address="$2" prefix
         if ! has_settings "$type"; then
           prefix=RCLONE_$(printf %s "$type" | tr '[:lower:]' '[:upper:]')_
-          fail "Cannot reach $address: the pod has no variable $prefix*. Put rclone's settings into Secret backup-$type."
+          fail "Cannot reach $address: the pod has no variable $prefix*. Put rclone's settings into $secret."
         fi
         write_setting_files
         if [ "$type" = sftp ] && ! grep -qs '^[^#]' "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-/dev/null}"; then
           fail "The host key of $address cannot be verified. Put the output of ssh-keyscan into the key" \
-            'RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of Secret backup-sftp.'
+            "RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of $secret."
         fi
       }
     storage/check.sh: |
@@ -2737,7 +2743,7 @@ spec:
       is_archived() { grep -qE 'Object in GLACIER|InvalidObjectState|blob in archive tier|BlobArchived' rclone.log; }
 
       fail_to() { # ACTION
-        local action="$1 $uri" secret="Secret backup-$backend" cause
+        local action="$1 $uri" secret="Secret backup-$store" cause
         cat rclone.log >&2
         cause=$(rclone_error)
         cause=${cause%.}
@@ -2824,32 +2830,61 @@ spec:
         esac
       }
 
-      set_up_storage
-      locate "$URI"
-      require_own_name
-      if on_volume && [ ! -d "$directory" ]; then
-        fail "The directory of $uri does not exist, so the claim may be bound to another volume. $KEEP_FILES"
-      fi
-      list_directory
-      require_own_content
+      keys_with_prefix() { env | sed -n "s/^$1\\([A-Za-z_][A-Za-z0-9_]*\\)=.*/\\1/p"; } # PREFIX
 
-      if exists ""; then set_outcome 'Nothing was deleted.'; fi
-      inspect_all require_intact \
-        'It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself.'
-      [ -n "$states" ] || fail "No artifact is known to replace this Backup. Upgrade Minutehand, or take a new backup."
+      switch_to_replacement_secret() {
+        local key
+        for key in $(keys_with_prefix OWN_); do
+          if eval "[ \"\${$key-}\" = \"\${OWN_$key-}\" ]"; then unset "$key"; fi
+        done
+        for key in $(keys_with_prefix REPLACEMENT_); do
+          eval "export $key=\"\${$key-\${REPLACEMENT_$key-}}\""
+        done
+      }
 
-      set_outcome ''
-      locate "$URI"
-      list_directory
-      for suffix in "" .roles .sha256 .json; do
-        if exists "$suffix"; then run_rclone delete deletefile "$object$suffix"; fi
-      done
-      list_directory
-      for suffix in "" .roles .sha256 .json; do
-        if exists "$suffix"; then
-          fail "$uri$suffix still exists after its deletion. Check the storage's locks and the rclone settings."
+      require_own_artifact() (
+        set_up_storage
+        locate "$URI"
+        require_own_name
+        if on_volume && [ ! -d "$directory" ]; then
+          fail "The directory of $uri does not exist, so the claim may be bound to another volume. $KEEP_FILES"
         fi
-      done
+        list_directory
+        require_own_content
+        if exists ""; then : >untouched; fi
+      )
+
+      require_replacements() (
+        if [ -e untouched ]; then set_outcome 'Nothing was deleted.'; fi
+        mkdir -p replacement
+        cd replacement
+        switch_to_replacement_secret
+        set_up_storage
+        inspect_all require_intact \
+          'It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself.'
+        [ -n "$states" ] || fail "No artifact is known to replace this Backup. Upgrade Minutehand, or take a new backup."
+      )
+
+      delete_files() {
+        local suffix
+        set_up_storage
+        locate "$URI"
+        list_directory
+        for suffix in "" .roles .sha256 .json; do
+          if exists "$suffix"; then run_rclone delete deletefile "$object$suffix"; fi
+        done
+        list_directory
+        for suffix in "" .roles .sha256 .json; do
+          if exists "$suffix"; then
+            fail "$uri$suffix still exists after its deletion. Check the storage's locks and the rclone settings."
+          fi
+        done
+      }
+
+      rm -f untouched
+      require_own_artifact
+      require_replacements
+      delete_files
     storage/download.sh: |
       #!/bin/sh
       set -eu

@@ -63,9 +63,9 @@ async function readFiles(rclone: Rclone, path: string, copy: string): Promise<St
 export function readBackupStorage(
   path: string,
   secret: StorageAccess['secret'],
-  { cwd, env }: Pick<StorageAccess, 'cwd' | 'env'>,
+  others: Omit<StorageAccess, 'path' | 'secret'>,
 ): Promise<StoredFiles> {
-  return withRclone({ path, secret, cwd, env }, async (rclone, temporary) => {
+  return withRclone({ ...others, path, secret }, async (rclone, temporary) => {
     const copy = join(temporary, 'records');
     await mkdir(copy);
     return readFiles(rclone, path, copy);

@@ -38,6 +38,12 @@ const WITHOUT_LOGIN = new Set([
   ...['TLS', 'EXPLICIT_TLS', 'NO_CHECK_CERTIFICATE', 'KNOWN_HOSTS_FILE', 'HOST_KEY_ALGORITHMS'],
   ...['HTTP_PROXY', 'SOCKS_PROXY', 'LIST_VERSION', 'VERSION_AT', 'REQUESTER_PAYS', 'HARD_DELETE'],
 ]);
+
+/** Whether the option says only how to reach a server, and can be no login. */
+export function namesOnlyServer(option: string): boolean {
+  return WITHOUT_LOGIN.has(option);
+}
+
 const GLOBAL_LOGIN = /^RCLONE_(HEADER|CLIENT_|CONFIG|PASSWORD_COMMAND)/;
 /** The variables with which rclone starts, and reaches the network. */
 const SYSTEM =
@@ -46,7 +52,7 @@ const SYSTEM =
 function mayHoldLogin(variable: string, prefix: string): boolean {
   // Windows ignores the case of variables.
   const name = variable.toUpperCase();
-  if (name.startsWith(prefix)) return !WITHOUT_LOGIN.has(name.slice(prefix.length));
+  if (name.startsWith(prefix)) return !namesOnlyServer(name.slice(prefix.length));
   return name.startsWith('RCLONE_') ? GLOBAL_LOGIN.test(name) : !SYSTEM.test(name);
 }
 

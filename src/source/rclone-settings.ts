@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { portForwardAdvice } from './port-forward.ts';
 import {
   addressesOfSecret,
+  namesOnlyServer,
   type Settings,
   serverOption,
   withoutLogin,
@@ -18,6 +19,8 @@ export interface StorageAccess {
   readonly secret: Settings | undefined;
   /** Only a Backup names this bucket, and no BackupClass does. */
   readonly isUnknownBucket?: boolean | undefined;
+  /** The store is `TYPE-NAME`, so the user's variables `RCLONE_TYPE_*` describe another one. */
+  readonly isNamedStore?: boolean | undefined;
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
 }
@@ -84,6 +87,16 @@ function optionsIn(env: Settings, backend: string): Settings {
   return Object.fromEntries(entries.map(([key, value]) => [key.slice(prefix.length), value]));
 }
 
+function defaultSettings(): Settings {
+  return { PATH: process.env['PATH'] ?? '', RCLONE_SFTP_SHELL_TYPE: 'none' };
+}
+
+interface SecretSettings {
+  readonly ofSecret: Settings;
+  /** The back end's keys that rclone must not get. */
+  readonly ignored: readonly string[];
+}
+
 function checkSettings(backend: string, env: Settings, ignored: readonly string[]): void {
   if (backend === 's3') return;
   if (Object.keys(optionsIn(env, backend)).length === 0) {
@@ -117,6 +130,37 @@ function loginRestriction(
   return `no BackupClass names this storage, so your own login is not used; to use it, set ${prefixOf(backend)}${server} in your environment, or pass \`source\``;
 }
 
+const PASS_SOURCE = 'pass `source` with an rclone path of your own';
+
+/**
+ * A named store gets its address and login only from its Secret. Suppose that RCLONE_S3_ENDPOINT names a forwarded port
+ * of the store `s3`. With that variable, a deletion in `s3-offsite` would find no files, and remove only the Backup.
+ */
+function namedStoreEnvironment(
+  backend: string,
+  { ofSecret, ignored }: SecretSettings,
+  own: Settings,
+  directory: string,
+): RcloneEnvironment {
+  const prefix = prefixOf(backend);
+  const options = optionsIn(ofSecret, backend);
+  const rule = `a named store never gets your own login or your variables ${prefix}*; to use them, ${PASS_SOURCE}`;
+  const hasLogin = Object.keys(options).some((option) => !namesOnlyServer(option));
+  if (!hasLogin || wouldFindOwnLogin(backend, options))
+    throw new Error(`its Secret has no login, and ${rule}`);
+  const general = Object.entries(withoutLogin(own, prefix, directory)).filter(
+    ([key]) => !key.toUpperCase().startsWith(prefix),
+  );
+  const env = { ...defaultSettings(), ...ofSecret, ...Object.fromEntries(general) };
+  checkSettings(backend, env, ignored);
+
+  const hints: string[] = [];
+  if (ignored.length > 0) hints.push(`the Secret's ${ignored.join(', ')} cannot be used on your machine`);
+  if (ignored.length > 0 || Object.keys(optionsIn(own, backend)).length > 0) hints.push(rule);
+  const portForward = `if only the cluster reaches this server, forward its port, and ${PASS_SOURCE}`;
+  return { env, hints, portForward };
+}
+
 /**
  * Puts the user's own variables over the allowed keys of the Secret. Throws if the back end lacks its settings.
  * @param directory private, for the files that settings contain
@@ -125,7 +169,7 @@ export async function rcloneEnvironment(
   access: StorageAccess,
   directory: string,
 ): Promise<RcloneEnvironment> {
-  const defaults = { PATH: process.env['PATH'] ?? '', RCLONE_SFTP_SHELL_TYPE: 'none' };
+  const defaults = defaultSettings();
   const defined = Object.entries(access.env).filter(([, value]) => value !== undefined);
   const own = await withFiles(Object.fromEntries(defined) as Settings, join(directory, 'own'));
   if (access.secret === undefined) return { env: { ...defaults, ...own }, hints: [] };
@@ -136,6 +180,7 @@ export async function rcloneEnvironment(
   const allowed = offered.filter(([key]) => isAllowed(backend, key.slice(prefix.length)));
   const ignored = offered.filter((one) => !allowed.includes(one)).map(([key]) => key);
   const ofSecret = await withFiles(Object.fromEntries(allowed), join(directory, 'secret'));
+  if (access.isNamedStore) return namedStoreEnvironment(backend, { ofSecret, ignored }, own, directory);
   checkSettings(backend, { ...defaults, ...ofSecret, ...own }, ignored);
 
   const restriction = loginRestriction(access, ofSecret, own);

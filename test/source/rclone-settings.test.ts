@@ -133,3 +133,39 @@ test.each(['SSH', 'PUBKEY_FILE'])("an SFTP Secret's %s is ignored, and a hint na
   expect(env).not.toHaveProperty(`RCLONE_SFTP_${option}`);
   expect(hints[0]).toContain(`RCLONE_SFTP_${option}`);
 });
+
+const NAMED = { isNamedStore: true };
+
+test.each([
+  ['an endpoint', { ENDPOINT: URL, ...KEYS }],
+  ['a region of AWS', { REGION: 'eu-west-1', ...KEYS }],
+])(
+  "a named store with %s gets the Secret's settings, and neither the caller's address nor login",
+  async (_, secret) => {
+    const own = { ENDPOINT: MINE, REGION: MINE, ACCESS_KEY_ID: MINE, ENV_AUTH: MINE };
+    const env = {
+      AWS_SESSION_TOKEN: MINE,
+      AWS_ENDPOINT_URL: MINE,
+      RCLONE_HEADER: MINE,
+      RCLONE_CA_CERT: 'ca.crt',
+    };
+    const settings = await settingsFor('s3', secret, own, { env, ...NAMED });
+    expect(Object.values(settings.env)).not.toContain(MINE);
+    expect(settings.env).toMatchObject({ RCLONE_S3_ACCESS_KEY_ID: 'id', RCLONE_CA_CERT: 'ca.crt' });
+    expect(settings.hints).toEqual([expect.stringContaining('pass `source`')]);
+    expect(settings.portForward).not.toContain('RCLONE_S3_ENDPOINT');
+  },
+);
+
+test.each([
+  ['s3', {}],
+  ['s3', { REGION: 'eu-west-1', ENV_AUTH: 'true' }],
+  ['sftp', SFTP],
+  ['gcs', { ENV_AUTH: 'true' }],
+])(
+  'a named %s store with the Secret %j, which has no login, is an error that names source',
+  async (backend, secret) => {
+    const own = { ENDPOINT: URL, HOST: 'own.invalid', PASS: MINE, ...KEYS };
+    await expect(settingsFor(backend, secret, own, NAMED)).rejects.toThrow(/has no login.*pass `source`/);
+  },
+);

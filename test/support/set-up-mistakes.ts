@@ -80,6 +80,7 @@ backups:
     encrypted: { type: postgres, image: "postgres:17", parameters: { encryptionSecret: passphrase } }
     mistyped: { type: postgres, image: "postgres:17", parameters: { encryptionSecrt: passphrase } }
     as-url: { type: postgres, image: "postgres:17", parameters: { bucket: "sftp://host/backups" } }
+    offsite: { type: postgres, image: "postgres:17", parameters: { bucket: "s3-offsite:backups" } }
     azure: { type: postgres, image: "postgres:17", parameters: { bucket: "azureblob:backups" } }
     account: { type: postgres, image: "postgres:17", pods: { serviceAccountName: backup } }
     trust: { type: postgres, image: "postgres:17", pods: { caBundle: { configMap: trust } } }

@@ -206,13 +206,26 @@ const DATABASES: readonly Database[] = [
   },
 ];
 
-/** The parameter `bucket` is an S3 bucket, or `TYPE:PATH` for another back end of rclone. */
+/** The parameter `bucket` is an S3 bucket, or `STORE:PATH` as in `BUCKET_SYNTAX`. */
 const REMOTE_ROOT =
   '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}';
-/** The Secret with the settings of the back end that these parameters select. */
-const storageSecret = (parameters: string): string =>
-  `{% assign bucket = ${parameters}.bucket | default: "" %}` +
-  'backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}';
+const STORE_OF_BUCKET =
+  '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}' +
+  '{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}';
+/**
+ * A Backup that was written by hand can have the URI `s3-offsite://vault/…` and the bucket `vault`. Both Secrets have the
+ * same keys, so the wrong one would cause no error: the pod would look in the other store, and report a loss.
+ */
+const STORE_OF_URI =
+  '{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}' +
+  '{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}';
+/** The Secrets with the settings of the store of a new artifact, of a stored one, and of its replacements. */
+const STORE_SECRETS = {
+  new: `${STORE_OF_BUCKET}backup-{{ store }}`,
+  stored: `${STORE_OF_BUCKET}${STORE_OF_URI}backup-{{ store }}`,
+  replacement:
+    'backup-{{ Replacement.Artifacts | default: "s3" | split: "://" | first | split: " " | last }}',
+};
 
 /** Stored Backups name their strategy, so `s3` keeps its name although it serves all back ends. */
 const DESTINATIONS = [
@@ -327,9 +340,9 @@ function specOf(database: Database, destination: Destination): object {
   };
   const client = (step: Step, more: PodPart): object =>
     container(step, database.image, database.command(step), joined(more, steps[step]));
-  const storage = (name: string, { envFrom = [], env }: PodPart): object =>
+  const storage = (name: string, ownSecret: object, { envFrom = [], env }: PodPart): object =>
     container(name, STORAGE_IMAGE, ['sh', `/scripts/storage/${name}.sh`], {
-      envFrom: onVolume ? envFrom : [{ secretRef: { name: storageSecret('Parameters') } }, ...envFrom],
+      envFrom: onVolume ? envFrom : [ownSecret, ...envFrom],
       env: { ...env, ...(onVolume && { VOLUME: '/backups' }) },
       mounts: onVolume
         ? [{ name: 'backups', mountPath: '/backups', readOnly: ['download', 'check'].includes(name) }]
@@ -343,7 +356,9 @@ function specOf(database: Database, destination: Destination): object {
     STEM: `${destination.root}/{{ Backup.Namespace }}/{{ Backup.Name }}`,
     EXTENSION: database.extension,
   };
-  const upload = storage('upload', {
+  const secretOfBucket = { secretRef: { name: STORE_SECRETS.new } };
+  const secretOfBackup = { secretRef: { name: STORE_SECRETS.stored } };
+  const upload = storage('upload', secretOfBucket, {
     envFrom: [passphrase(KEY_SECRET)],
     env: {
       URI: uri,
@@ -354,19 +369,20 @@ function specOf(database: Database, destination: Destination): object {
       KEY_SECRET,
     },
   });
-  const download = storage('download', {
+  const download = storage('download', secretOfBackup, {
     envFrom: passphrases(KEY_SECRET),
     env: { ...recorded, SIZE: '{{ Backup.Artifact.SizeBytes | default: "" }}', KEY_SECRET },
   });
-  const check = storage('check', {
+  const check = storage('check', secretOfBackup, {
     envFrom: passphrases(KEY_SECRET),
     env: { ARTIFACTS: literal('Check.Artifacts'), WRITER: '{{ Check.Writer | default: "" }}' },
   });
   const replacementKey = keySecret('Replacement.Parameters');
-  const remove = storage('delete', {
-    // The Plan may have moved to another back end.
+  const remove = storage('delete', secretOfBackup, {
+    // The Plan may have moved to another store, whose Secret can have the same keys. The prefixes tell them apart.
     envFrom: [
-      { secretRef: { name: storageSecret('Replacement.Parameters'), optional: true } },
+      ...(onVolume ? [] : [{ prefix: 'OWN_', secretRef: { name: STORE_SECRETS.stored, optional: true } }]),
+      { prefix: 'REPLACEMENT_', secretRef: { name: STORE_SECRETS.replacement, optional: true } },
       ...passphrases(replacementKey),
     ],
     env: {

@@ -40,6 +40,9 @@ defaults:
       resource: postgresclusters
     - { apiGroup: acid.zalan.do, kind: postgresql, resource: postgresqls }
     - { apiGroup: k8s.mariadb.com, kind: MariaDB, resource: mariadbs }
+buckets:
+  syntax: ^([^:]*|[a-z0-9]+(-[a-z0-9]+)*:(\/|\/?[^:/][^:]*))$
+  rejectedType: "^(local|memory|alias|archive|cache|chunker|combine|compress|crypt|hasher|union|pvc)(-[^:]*)?:"
 types:
   postgres: { strategy: postgres, parameters: { restoreMode: exact } }
   redis: { strategy: redis, parameters: { restoreMode: exact } }
@@ -166,7 +169,7 @@ strategies:
             command: [ sh, /scripts/storage/upload.sh ]
             envFrom:
               - secretRef:
-                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}backup-{{ store }}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -198,7 +201,7 @@ strategies:
             command: [ sh, /scripts/storage/download.sh ]
             envFrom:
               - secretRef:
-                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -294,7 +297,7 @@ strategies:
             command: [ sh, /scripts/storage/download.sh ]
             envFrom:
               - secretRef:
-                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -338,7 +341,7 @@ strategies:
             command: [ sh, /scripts/storage/check.sh ]
             envFrom:
               - secretRef:
-                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -355,9 +358,14 @@ strategies:
             command: [ sh, /scripts/storage/delete.sh ]
             envFrom:
               - secretRef:
-                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
-              - secretRef:
-                  name: '{% assign bucket = Replacement.Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
+              - prefix: OWN_
+                secretRef:
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
+                  optional: true
+              - prefix: REPLACEMENT_
+                secretRef:
+                  name: 'backup-{{ Replacement.Artifacts | default: "s3" | split: "://" | first | split: " " | last }}'
                   optional: true
               - prefix: ENCRYPTION_
                 secretRef:
@@ -762,8 +770,9 @@ strategies:
             command: [ sh, /scripts/storage/delete.sh ]
             volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
             envFrom:
-              - secretRef:
-                  name: '{% assign bucket = Replacement.Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+              - prefix: REPLACEMENT_
+                secretRef:
+                  name: 'backup-{{ Replacement.Artifacts | default: "s3" | split: "://" | first | split: " " | last }}'
                   optional: true
               - prefix: ENCRYPTION_
                 secretRef:
@@ -944,7 +953,7 @@ strategies:
             command: [ sh, /scripts/storage/upload.sh ]
             envFrom:
               - secretRef:
-                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}backup-{{ store }}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -976,7 +985,7 @@ strategies:
             command: [ sh, /scripts/storage/download.sh ]
             envFrom:
               - secretRef:
-                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -1055,7 +1064,7 @@ strategies:
             command: [ sh, /scripts/storage/download.sh ]
             envFrom:
               - secretRef:
-                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -1092,7 +1101,7 @@ strategies:
             command: [ sh, /scripts/storage/check.sh ]
             envFrom:
               - secretRef:
-                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -1109,9 +1118,14 @@ strategies:
             command: [ sh, /scripts/storage/delete.sh ]
             envFrom:
               - secretRef:
-                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
-              - secretRef:
-                  name: '{% assign bucket = Replacement.Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
+              - prefix: OWN_
+                secretRef:
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
+                  optional: true
+              - prefix: REPLACEMENT_
+                secretRef:
+                  name: 'backup-{{ Replacement.Artifacts | default: "s3" | split: "://" | first | split: " " | last }}'
                   optional: true
               - prefix: ENCRYPTION_
                 secretRef:
@@ -1432,8 +1446,9 @@ strategies:
             command: [ sh, /scripts/storage/delete.sh ]
             volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
             envFrom:
-              - secretRef:
-                  name: '{% assign bucket = Replacement.Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+              - prefix: REPLACEMENT_
+                secretRef:
+                  name: 'backup-{{ Replacement.Artifacts | default: "s3" | split: "://" | first | split: " " | last }}'
                   optional: true
               - prefix: ENCRYPTION_
                 secretRef:
@@ -1653,7 +1668,7 @@ strategies:
             command: [ sh, /scripts/storage/upload.sh ]
             envFrom:
               - secretRef:
-                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}backup-{{ store }}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -1721,7 +1736,7 @@ strategies:
             command: [ sh, /scripts/storage/download.sh ]
             envFrom:
               - secretRef:
-                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -1836,7 +1851,7 @@ strategies:
             command: [ sh, /scripts/storage/download.sh ]
             envFrom:
               - secretRef:
-                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -1878,7 +1893,7 @@ strategies:
             command: [ sh, /scripts/storage/check.sh ]
             envFrom:
               - secretRef:
-                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -1895,9 +1910,14 @@ strategies:
             command: [ sh, /scripts/storage/delete.sh ]
             envFrom:
               - secretRef:
-                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
-              - secretRef:
-                  name: '{% assign bucket = Replacement.Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
+              - prefix: OWN_
+                secretRef:
+                  name: '{% assign store = "s3" %}{% assign bucket = Parameters.bucket | default: "" %}{% if bucket contains ":" %}{% assign store = bucket | split: ":" | first %}{% endif %}{% assign uri = Backup.Artifact.URI | default: "" %}{% if uri contains "://" %}{% assign scheme = uri | split: "://" | first %}{% if scheme contains "-" or store contains "-" %}{% assign store = scheme %}{% endif %}{% endif %}backup-{{ store }}'
+                  optional: true
+              - prefix: REPLACEMENT_
+                secretRef:
+                  name: 'backup-{{ Replacement.Artifacts | default: "s3" | split: "://" | first | split: " " | last }}'
                   optional: true
               - prefix: ENCRYPTION_
                 secretRef:
@@ -2390,8 +2410,9 @@ strategies:
             command: [ sh, /scripts/storage/delete.sh ]
             volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
             envFrom:
-              - secretRef:
-                  name: '{% assign bucket = Replacement.Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+              - prefix: REPLACEMENT_
+                secretRef:
+                  name: 'backup-{{ Replacement.Artifacts | default: "s3" | split: "://" | first | split: " " | last }}'
                   optional: true
               - prefix: ENCRYPTION_
                 secretRef:

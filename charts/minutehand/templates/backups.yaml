@@ -21,6 +21,12 @@
 {{- if and $class (dig "enabled" true $class) }}
 {{- $type := get $source.types $class.type }}
 {{- $parameters := mergeOverwrite dict $type.parameters (pick $backups (eq $destination "s3" | ternary "bucket" "claim")) ($backups.parameters | default dict) (pick $class "image") ($class.parameters | default dict) }}
+{{- $ownDestination := $destination }}
+{{- /* Beside a claim, a bucket without a store's name has no effect, as in the releases up to 0.9.0. */}}
+{{- if include "minutehand.namesStore" (dict "class" $name "bucket" $parameters.bucket "patterns" $source.buckets) }}
+{{- $ownDestination = "s3" }}
+{{- $_ := unset $parameters "claim" }}
+{{- end }}
 {{- range $key, $image := pick $parameters "image" "imagePattern" }}
 {{- $_ := set $parameters $key (include "minutehand.image" (dict "root" $ "image" $image)) }}
 {{- end }}
@@ -35,7 +41,7 @@
 {{- $_ := set $pods "securityContext" (set (set $context "runAsUser" nil) "fsGroup" $context.fsGroup) }}
 {{- end }}
 {{- with $pods }}{{ $_ := set $parameters "minutehand.dev/job" (include "minutehand.jobSettings" .) }}{{ end }}
-{{- $strategy := dict "apiGroup" "jobdriver.backups.cozystack.io" "kind" "JobBackupStrategy" "name" (printf "%s-%s" $type.strategy $destination) }}
+{{- $strategy := dict "apiGroup" "jobdriver.backups.cozystack.io" "kind" "JobBackupStrategy" "name" (printf "%s-%s" $type.strategy $ownDestination) }}
 {{- $entries := list }}
 {{- range $backups.applications }}
 {{- $entries = append $entries (dict "application" (pick . "apiGroup" "kind") "strategyRef" $strategy "parameters" $parameters) }}

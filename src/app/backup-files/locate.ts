@@ -14,7 +14,13 @@ import { effectiveParameters, type Parameters } from '#backups/api/parameters.ts
 import { applicationIn } from '#backups/api/reference.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
-import { artifactDirectory, artifactFile, artifactRoot } from '#backups/storage/artifact-uri.ts';
+import {
+  artifactDirectory,
+  artifactFile,
+  artifactRoot,
+  artifactStore,
+} from '#backups/storage/artifact-uri.ts';
+import { LOCAL_TYPES, typeOfStore } from '#backups/storage/bucket.ts';
 import { maskText, newMask } from '#core/mask/mask.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -33,11 +39,9 @@ export interface LocatedArtifact {
 /** Throws an error that gives the cause. */
 export type LocateArtifact = (backup: RestorePoint) => LocatedArtifact;
 
-/** As in storage/backend.sh: these back ends would use the caller's own files, or another back end. */
-const NOT_REMOTE = /^(local|memory|alias|archive|cache|chunker|combine|compress|crypt|hasher|union):/;
-
 function checkUri(uri: string): void {
-  if (!/^\w+:\/\/.+\/[^/]+$/.test(uri) || uri.split(/[/\\]/).includes('..') || NOT_REMOTE.test(uri))
+  const isLocal = LOCAL_TYPES.includes(typeOfStore(artifactStore(uri)));
+  if (!/^[\w-]+:\/\/.+\/[^/]+$/.test(uri) || uri.split(/[/\\]/).includes('..') || isLocal)
     throw new Error(`its URI ${uri} names no file in a storage; correct the Backup`);
 }
 
@@ -100,7 +104,7 @@ export async function artifactLocator(session: Session, host: StorageOptions): P
     const parameters = effectiveParameters({ backup: backup.object, strategy, classes, plan: undefined });
     const layout = storageLayout(
       strategy,
-      { parameters, namespace, application: backup.application.name },
+      { parameters, namespace, application: backup.application.name, storedUri: backup.uri },
       templates,
     );
     if (typeof layout === 'string') throw new Error(layout);

@@ -4,6 +4,8 @@ import { resolveBackupClass } from '#backups/api/backup-class.ts';
 import { annotatedParameters, annotatedProblem, withoutJobSettings } from '#backups/api/parameters.ts';
 import { applicationOf, looseReference, type TypedReference } from '#backups/api/reference.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
+import { artifactRoot, artifactStore } from '#backups/storage/artifact-uri.ts';
+import { isNamedStore, typeOfStore, VOLUME_TYPE } from '#backups/storage/bucket.ts';
 import { withFormatOf } from '#backups/storage/formats.ts';
 import type { RenderTemplate } from '#core/kind/driver.ts';
 import type { Referents } from '#core/model/referents.ts';
@@ -67,14 +69,16 @@ function uriTemplate({ spec = {} }: KubeObject): string {
   return textMember(valueAt(spec, ['artifact']), 'uri') ?? '';
 }
 
+interface LayoutContext extends Pick<Destination, 'parameters' | 'namespace'> {
+  readonly application: string;
+  /** The URI of an existing Backup. The Secrets are then those of its store. */
+  readonly storedUri?: string | undefined;
+}
+
 /** Returns a problem as text. */
 export function storageLayout(
   strategy: KubeObject,
-  {
-    parameters,
-    namespace,
-    application,
-  }: Pick<Destination, 'parameters' | 'namespace'> & { readonly application: string },
+  { parameters, namespace, application, storedUri }: LayoutContext,
   templates: RenderTemplate,
 ): StorageLayout | string {
   const render = templates({
@@ -82,6 +86,7 @@ export function storageLayout(
     Release: { Name: application, Namespace: namespace },
     Mode: 'backup',
     BackupJob: { Name: VARYING, UID: VARYING, Namespace: namespace },
+    ...(storedUri && { Backup: { Artifact: { URI: storedUri } } }),
   });
   const uri = render(uriTemplate(strategy));
   const [, directory, extension] = LAYOUT.exec(uri.ok ? uri.text.trim() : '') ?? [];
@@ -174,13 +179,21 @@ export async function storageAccess(
   if (source !== undefined)
     return {
       ...host,
-      path: source.replace(/\/$/, '') + directory.replace(/^\w+:\/\/[^/]*/, ''),
+      path: source.replace(/\/$/, '') + directory.slice(artifactRoot(directory)?.length),
       secret: undefined,
     };
-  const [, backend, path] = /^([a-z0-9]+):\/\/(.*)$/.exec(directory) ?? [];
-  if (backend === undefined || backend === 'pvc') throw new Error(deletes ? MOUNT_VOLUME : COPY_VOLUME);
+  const store = artifactStore(directory);
+  const backend = typeOfStore(store);
+  if (!/^[a-z0-9]+$/.test(backend) || backend === VOLUME_TYPE)
+    throw new Error(deletes ? MOUNT_VOLUME : COPY_VOLUME);
+  const path = directory.slice(`${store}://`.length);
   const values = await Promise.all(secrets.map((name) => readSecret(session, namespace, name)));
-  return { ...host, path: `:${backend}:${path}`.replace(/\/+/g, '/'), secret: Object.assign({}, ...values) };
+  return {
+    ...host,
+    path: `:${backend}:${path}`.replace(/\/+/g, '/'),
+    secret: Object.assign({}, ...values),
+    isNamedStore: isNamedStore(store),
+  };
 }
 
 /** Throws an error that gives the cause. */
@@ -190,6 +203,6 @@ export async function readDestination(
   options: StorageOptions,
 ): Promise<StoredFiles> {
   const { readBackupStorage } = await import('#source/backup-storage.ts');
-  const { path, secret, ...host } = await storageAccess(session, destination, options);
-  return readBackupStorage(path, secret, host);
+  const { path, secret, ...others } = await storageAccess(session, destination, options);
+  return readBackupStorage(path, secret, others);
 }

@@ -4,8 +4,11 @@ import { type Call, type Session, withSession } from '#app/load/session.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions, MinutehandError, parseOption, type UseCaseResult } from '#app/result.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
+import { artifactStore } from '#backups/storage/artifact-uri.ts';
+import { isNamedStore } from '#backups/storage/bucket.ts';
 import { writerText } from '#backups/storage/writers.ts';
 import { listed } from '#core/text/plural.ts';
+import type { Destination } from './destinations.ts';
 import { findDestinations } from './find-destinations.ts';
 import { type ImportDocument, IN_ORDER } from './import-document.ts';
 import { importNamespace, type NamespaceResult } from './import-namespace.ts';
@@ -19,11 +22,22 @@ function checkNamespaces(options: ImportOptions): void {
     throw invalidOptions('`fromNamespace` needs another namespace to import into: name it with `namespace`');
 }
 
+/** One store's files would also be imported with the URIs of the other, where they do not exist. */
+function assertOneStore(destinations: readonly Destination[]): void {
+  const selected = destinations.filter(({ isSelected }) => isSelected);
+  const stores = [...new Set(selected.map(({ directory }) => artifactStore(directory)))];
+  if (stores.length > 1 && stores.some(isNamedStore))
+    throw invalidOptions(
+      `\`source\` stands for one store, but the Plans use ${listed(stores)}: label the Plans of one store, and select them with \`selector\``,
+    );
+}
+
 async function importAll(
   session: Session,
   options: ImportOptions & Pick<SinkPorts, 'env'>,
 ): Promise<readonly NamespaceResult[]> {
   const found = await findDestinations(session, options.fromNamespace);
+  if (options.source !== undefined) assertOneStore(found.destinations);
   const results: NamespaceResult[] = [];
   for (const [namespace, destinations] of Map.groupBy(found.destinations, (one) => one.namespace)) {
     if (!destinations.some(({ isSelected }) => isSelected)) continue;

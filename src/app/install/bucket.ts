@@ -1,15 +1,28 @@
 import { readText } from '#app/config/parsers.ts';
-import { BUCKET_SYNTAX } from '#backups/storage/bucket.ts';
+import { BUCKET_SYNTAX, REJECTED_TYPE } from '#backups/storage/bucket.ts';
 
 /** A login, a port or a query would become part of the bucket's name or prefix. */
 const S3_URL = /^s3:\/\/[\w.-]+(\/[^:?#]*)?$/i;
 const NAME_WITH_SPACE = /^[^:/]*\s/;
+/** The pods reject such a URI. */
+const PARENT_DIRECTORY = /(^|[:/])\.\.(\/|$)/;
+/** Each namespace's name would become the name of a bucket. */
+const ONLY_SLASHES = /^(s3(-[^:]*)?:)?\/+$/;
 
-/** Parses `--bucket` into the value `backups.bucket`. */
+/**
+ * Parses `--bucket` into the value `backups.bucket`. A leading slash and upper-case letters stay valid: rclone ignores
+ * the former, and Backblaze B2 permits the latter.
+ */
 export function readBucket(text: string): string {
+  if (REJECTED_TYPE.test(text))
+    throw new Error(
+      'names no remote storage: use a type such as s3, azureblob or sftp; for a volume, set the value backups.claim',
+    );
+  if (PARENT_DIRECTORY.test(text)) throw new Error("has '..' in its path: write the path without it");
   if (S3_URL.test(text)) return text.slice('s3://'.length).replace(/\/+$/, '');
-  if (BUCKET_SYNTAX.test(text) && !NAME_WITH_SPACE.test(text)) return readText(text);
+  if (BUCKET_SYNTAX.test(text) && !NAME_WITH_SPACE.test(text) && !ONLY_SLASHES.test(text))
+    return readText(text);
   throw new Error(
-    'is not a bucket: write BUCKET/PREFIX or s3://BUCKET/PREFIX, without an endpoint or a login, which belong in the Secret backup-s3; for another back end of rclone, write TYPE:PATH, such as gcs:backups',
+    'is not a bucket: write BUCKET/PREFIX or s3://BUCKET/PREFIX, without an endpoint or a login, which belong in the Secret backup-s3; for another back end of rclone, write TYPE:PATH, such as gcs:backups, and for a named store TYPE-NAME:PATH, such as s3-offsite:backups',
   );
 }

@@ -90,9 +90,11 @@ export function namespacesGranting(
 export function destinationsOf({ objects }: Manifest): readonly string[] {
   const classes = objects.filter(({ kind }) => kind === 'BackupClass');
   const destinations = classes.flatMap(({ spec }) => {
-    const parameters = objectAt(spec, 'strategies', 0, 'parameters');
-    const claim = textAt(parameters, 'claim');
-    return textAt(parameters, 'bucket') ?? (claim === undefined ? [] : `claim ${claim}`);
+    const entry = objectAt(spec, 'strategies', 0);
+    // A class on a volume ignores its parameter `bucket`.
+    const isOnVolume = textAt(entry, 'strategyRef', 'name')?.endsWith('-volume');
+    if (isOnVolume) return `claim ${textAt(entry, 'parameters', 'claim')}`;
+    return textAt(entry, 'parameters', 'bucket') ?? [];
   });
   return [...new Set(destinations)];
 }

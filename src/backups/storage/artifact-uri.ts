@@ -7,7 +7,12 @@ export function artifactFile(uri = ''): string {
   return uri.slice(uri.lastIndexOf('/') + 1);
 }
 
-/** The type and the bucket or claim of an artifact's URI, such as `s3://backups`. */
+/** The scheme of an artifact's URI, such as `s3`, `s3-offsite` or `pvc`. It is empty if the URI has none. */
+export function artifactStore(uri = ''): string {
+  return /^[\w-]+(?=:\/\/)/.exec(uri)?.[0] ?? '';
+}
+
+/** The store and the bucket or claim of an artifact's URI, such as `s3://backups`. */
 export function artifactRoot(uri = ''): string | undefined {
-  return /^\w+:\/\/[^/]*/.exec(uri)?.[0];
+  return /^[\w-]+:\/\/[^/]*/.exec(uri)?.[0];
 }

@@ -7,14 +7,15 @@ import { memberAt } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { HOUR } from '#core/time/units.ts';
 import { isLost, type StorageCheck } from './artifact-state.ts';
+import { artifactStore } from './artifact-uri.ts';
 
 /** Checks are due after 20 hours, which leaves time within a day for retries and hourly sweeps. */
 const CHECK_AFTER = 20 * HOUR;
 const RETRY_AFTER = HOUR;
 
 /** Backups with the same key are in the same storage and use the same Secrets, so one pod can read them all. */
-export function storageKey({ strategy, object }: RestorePoint): string {
-  return canonicalJson([strategy.name, memberAt(object.spec, 'driverMetadata') ?? {}]);
+export function storageKey({ strategy, object, uri }: RestorePoint): string {
+  return canonicalJson([strategy.name, artifactStore(uri), memberAt(object.spec, 'driverMetadata') ?? {}]);
 }
 
 export function hasCheckTemplate({ strategy }: RestorePoint, referents: Referents): boolean {

@@ -53,7 +53,8 @@ artifacts without a record, and records or Backups without an artifact. The stor
 A known Backup follows its renamed Plan or its moved artifact.
 
 The command needs rclone. It reads the storage's Secret with your credentials, and RCLONE_*
-variables in your environment override the Secret's keys.
+variables in your environment override the Secret's keys, except for a named store such as
+s3-offsite.
 
 Retention ignores imported Backups until you run the command with --own, which lists the Backups
 that expire. It refuses to mix two clusters that have used the storage at the same time.`,

@@ -1,4 +1,4 @@
-/** Real servers for the back ends other than S3. Each listens on loopback, with keys that exist only for the suite. */
+/** Real servers for rclone's back ends. Each listens on loopback, with keys that exist only for the suite. */
 import { createHmac, randomBytes } from 'node:crypto';
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -14,6 +14,31 @@ export const BACK_END_PROGRAMS = ['rclone', 'busybox', 'azurite-blob', 'sshd', '
 export async function rclone(settings: Record<string, string>, ...words: string[]): Promise<string> {
   const env = { PATH, RCLONE_CONFIG: '/dev/null', ...settings };
   return (await execa(locate('rclone'), words, { env, extendEnv: false })).stdout;
+}
+
+/** Starts MinIO with the bucket "backups", and returns the keys of its Secret. */
+export async function startMinio({ start, directory }) {
+  const port = await freePort();
+  const [user, password] = [randomBytes(8).toString('hex'), randomBytes(16).toString('hex')];
+  const server = await start('env', [
+    ...['-i', `PATH=${PATH}`, `HOME=${await directory()}`, 'MINIO_BROWSER=off', 'MINIO_UPDATE=off'],
+    ...[`MINIO_ROOT_USER=${user}`, `MINIO_ROOT_PASSWORD=${password}`],
+    ...['minio', 'server', await directory(), `--address=${HOST}:${port}`],
+  ]);
+  const secret = {
+    RCLONE_S3_PROVIDER: 'Minio',
+    RCLONE_S3_ENDPOINT: `http://${HOST}:${port}`,
+    RCLONE_S3_ACCESS_KEY_ID: user,
+    RCLONE_S3_SECRET_ACCESS_KEY: password,
+    RCLONE_LOW_LEVEL_RETRIES: '1',
+  };
+  await until('MinIO answers', () => rclone(secret, 'mkdir', ':s3:backups').catch(() => undefined));
+  /** The names of the files under a prefix of the bucket. */
+  async function files(prefix: string): Promise<string[]> {
+    const listing = await rclone(secret, 'lsf', '--files-only', `:s3:backups/${prefix}`);
+    return listing.split('\n').filter(Boolean);
+  }
+  return { secret, files, stop: () => server.stop('SIGKILL') };
 }
 
 /** Starts Azurite with the container "backups", and returns the keys of its Secret. */

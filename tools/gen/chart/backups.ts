@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
+import { BUCKET_SYNTAX, REJECTED_TYPE } from '#backups/storage/bucket.ts';
 import { SHIPPED_FORMATS } from '#backups/storage/formats.ts';
 import { STORAGE_IMAGE, shippedStrategies } from '#tools/gen/strategies.ts';
 
@@ -24,5 +25,6 @@ export function chartBackups(): object {
   ]);
   const { classes, applications } = parse(readFileSync('charts/minutehand/values.yaml', 'utf8')).backups;
   const defaults = { storageImage: STORAGE_IMAGE, classes, applications };
-  return { defaults, types: CLASS_TYPES, strategies: Object.fromEntries(strategies) };
+  const buckets = { syntax: BUCKET_SYNTAX.source, rejectedType: REJECTED_TYPE.source };
+  return { defaults, buckets, types: CLASS_TYPES, strategies: Object.fromEntries(strategies) };
 }

@@ -106,7 +106,7 @@ fail_read_back() { # SUFFIX
   cat rclone.log >&2
   if is_archived; then
     fail "$uri$1 cannot be read back, because it was written to an archive tier. Remove that storage class or" \
-      "access tier from Secret backup-$backend. Use a lifecycle rule to archive older files."
+      "access tier from Secret backup-$store. Use a lifecycle rule to archive older files."
   fi
   if grep -q 'Failed to ' rclone.log; then cause=" ($(rclone_error))"; fi
   fail "$uri$1 cannot be read back as it was written$cause. Check the storage and the permission to read it."

@@ -3,7 +3,8 @@
 #
 # Reads: VOLUME, where a claim is mounted, and CLAIM, its name, if URIs can name other claims
 # Leaves the current artifact in these variables, which only "locate" sets:
-#   uri, backend     its URI, and the scheme of that
+#   uri, store       its URI, and the scheme of that: TYPE or TYPE-NAME
+#   backend          the TYPE of that store
 #   object           its path for rclone
 #   directory, name  the two parts of that path
 # It also leaves ./listing, with a line "TIME/SIZE/NAME" for each file of the directory, and ./record.
@@ -15,17 +16,18 @@ DIRECTORY_NOT_FOUND=3
 locate() { # URI [ADVICE]
   local advice="${2:-Correct the Backup or its BackupClass.}"
   uri=$1
-  backend=${uri%%://*}
+  store=${uri%%://*}
+  backend=${store%%-*}
   object=
   # shellcheck disable=SC2254 # Without CLAIM, the pattern matches any claim.
   case $uri in
     */../*) fail "The URI $uri contains '..'. Correct the Backup or its BackupClass." ;;
     pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${uri#pvc://*/}} ;;
-    pvc://*) ;;
+    pvc://* | pvc-*) ;;
     ?*://?*/?*) if is_remote_backend "$backend"; then object=:$backend:${uri#*://}; fi ;;
   esac
   [ -n "$object" ] || fail "This strategy cannot use the URI '$uri'. $advice"
-  if ! on_volume; then use_backend "$backend" "$uri"; fi
+  if ! on_volume; then use_store "$store" "$uri"; fi
   # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot
   # list it.
   case $object in

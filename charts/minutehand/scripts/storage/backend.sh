@@ -1,6 +1,6 @@
 # Prepares one of rclone's back ends.
 #
-# Reads: the variables RCLONE_TYPE_*, which come from the Secret backup-TYPE
+# Reads: the variables RCLONE_TYPE_*, which come from the Secret backup-STORE. A STORE is TYPE or TYPE-NAME.
 # Leaves:
 #   configured_backends  the types that have such variables (find_configured_backends)
 #   ./settings           the files that these variables contain, and a variable with the path of each
@@ -37,16 +37,16 @@ write_setting_files() {
   done
 }
 
-use_backend() { # TYPE URI
-  local type="$1" address="$2" prefix
+use_store() { # STORE URI
+  local type="${1%%-*}" secret="Secret backup-$1" address="$2" prefix
   if ! has_settings "$type"; then
     prefix=RCLONE_$(printf %s "$type" | tr '[:lower:]' '[:upper:]')_
-    fail "Cannot reach $address: the pod has no variable $prefix*. Put rclone's settings into Secret backup-$type."
+    fail "Cannot reach $address: the pod has no variable $prefix*. Put rclone's settings into $secret."
   fi
   write_setting_files
   # Without this file, rclone accepts any server.
   if [ "$type" = sftp ] && ! grep -qs '^[^#]' "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-/dev/null}"; then
     fail "The host key of $address cannot be verified. Put the output of ssh-keyscan into the key" \
-      'RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of Secret backup-sftp.'
+      "RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of $secret."
   fi
 }

@@ -1,6 +1,6 @@
 # Runs rclone for the storage containers, and turns its errors into messages that name the fix.
 #
-# Reads: log from shared/fail.sh, and uri and backend from "locate" in artifact.sh
+# Reads: log from shared/fail.sh, and uri, store and backend from "locate" in artifact.sh
 # Leaves:
 #   rclone's general settings in the environment (set_up_storage)
 #   failure_ending  a sentence that ends every failure's message (set_outcome)
@@ -56,7 +56,7 @@ is_archived() { grep -qE 'Object in GLACIER|InvalidObjectState|blob in archive t
 
 # Ends the script with the error in ./rclone.log. The action is a verb, such as "read".
 fail_to() { # ACTION
-  local action="$1 $uri" secret="Secret backup-$backend" cause
+  local action="$1 $uri" secret="Secret backup-$store" cause
   cat rclone.log >&2
   cause=$(rclone_error)
   cause=${cause%.}

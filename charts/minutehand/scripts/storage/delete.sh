@@ -5,7 +5,9 @@
 # Reads:
 #   URI, CHECKSUM    the artifact, and its recorded checksum or nothing
 #   STEM, EXTENSION  the Backup's name in the storage
-#   ARTIFACTS        the artifacts that replace this one (inspect.sh)
+#   ARTIFACTS        the artifacts that replace this one (inspect.sh). They are all in one store.
+#   OWN_*            the keys of the Secret of the artifact's store, which the pod also has without this prefix
+#   REPLACEMENT_*    the keys of the Secret of the replacements' store
 # Leaves none of the artifact's files in the storage. It succeeds if they are already gone.
 # shellcheck shell=dash
 set -eu
@@ -40,31 +42,65 @@ require_intact() { # STATE URI
   esac
 }
 
-set_up_storage
-locate "$URI"
-require_own_name
-if on_volume && [ ! -d "$directory" ]; then
-  fail "The directory of $uri does not exist, so the claim may be bound to another volume. $KEEP_FILES"
-fi
-list_directory
-require_own_content
+keys_with_prefix() { env | sed -n "s/^$1\\([A-Za-z_][A-Za-z0-9_]*\\)=.*/\\1/p"; } # PREFIX
 
-# Minutehand reads this sentence too, and makes the Backup restorable again.
-if exists ""; then set_outcome 'Nothing was deleted.'; fi
-inspect_all require_intact \
-  'It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself.'
-[ -n "$states" ] || fail "No artifact is known to replace this Backup. Upgrade Minutehand, or take a new backup."
+# Two S3 stores have the same keys, and none may pass from one to the other. A variable in the pod's "env" stays, and
+# wins over the Secret as in the other containers.
+# eval sees only the keys' names, which keys_with_prefix limits to letters, digits and underscores.
+switch_to_replacement_secret() {
+  local key
+  for key in $(keys_with_prefix OWN_); do
+    if eval "[ \"\${$key-}\" = \"\${OWN_$key-}\" ]"; then unset "$key"; fi
+  done
+  for key in $(keys_with_prefix REPLACEMENT_); do
+    eval "export $key=\"\${$key-\${REPLACEMENT_$key-}}\""
+  done
+}
 
-# A kill from here on can leave some of the files. The next attempt deletes the rest.
-set_outcome ''
-locate "$URI"
-list_directory
-for suffix in "" .roles .sha256 .json; do
-  if exists "$suffix"; then run_rclone delete deletefile "$object$suffix"; fi
-done
-list_directory
-for suffix in "" .roles .sha256 .json; do
-  if exists "$suffix"; then
-    fail "$uri$suffix still exists after its deletion. Check the storage's locks and the rclone settings."
+# The two checks run in subshells, because set_up_storage and locate add the variables of one store.
+# This one leaves ./untouched if the dump is still there.
+require_own_artifact() (
+  set_up_storage
+  locate "$URI"
+  require_own_name
+  if on_volume && [ ! -d "$directory" ]; then
+    fail "The directory of $uri does not exist, so the claim may be bound to another volume. $KEEP_FILES"
   fi
-done
+  list_directory
+  require_own_content
+  if exists ""; then : >untouched; fi
+)
+
+require_replacements() (
+  # Minutehand reads this sentence too, and makes the Backup restorable again.
+  if [ -e untouched ]; then set_outcome 'Nothing was deleted.'; fi
+  mkdir -p replacement
+  cd replacement
+  switch_to_replacement_secret
+  set_up_storage
+  inspect_all require_intact \
+    'It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself.'
+  [ -n "$states" ] || fail "No artifact is known to replace this Backup. Upgrade Minutehand, or take a new backup."
+)
+
+# A kill can leave some of the files. The next attempt deletes the rest.
+delete_files() {
+  local suffix
+  set_up_storage
+  locate "$URI"
+  list_directory
+  for suffix in "" .roles .sha256 .json; do
+    if exists "$suffix"; then run_rclone delete deletefile "$object$suffix"; fi
+  done
+  list_directory
+  for suffix in "" .roles .sha256 .json; do
+    if exists "$suffix"; then
+      fail "$uri$suffix still exists after its deletion. Check the storage's locks and the rclone settings."
+    fi
+  done
+}
+
+rm -f untouched
+require_own_artifact
+require_replacements
+delete_files

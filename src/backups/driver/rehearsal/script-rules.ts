@@ -13,7 +13,7 @@ import type { Connection } from '#backups/database/target.ts';
 import type { WorkloadLogin } from '#backups/database/variables.ts';
 import { jobSettingsOf } from '#backups/driver/job/pod-settings.ts';
 import type { StartableOrder } from '#backups/driver/order/start.ts';
-import { BUCKET_SYNTAX } from '#backups/storage/bucket.ts';
+import { USABLE_BUCKET } from '#backups/storage/bucket.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import { PARAMETER_KEY } from '#core/object/known-keys.ts';
@@ -35,7 +35,10 @@ const OBJECT_NAME = /^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$/;
 const SYNTAX: Readonly<Record<string, readonly [RegExp, string]>> = {
   service: [/^[-a-z0-9]+$/, 'the name of a Service in this namespace, without a domain or a port'],
   port: [/^\d{1,5}$/, 'a port number'],
-  bucket: [BUCKET_SYNTAX, 'an S3 bucket, or TYPE:PATH such as azureblob:backups'],
+  bucket: [
+    USABLE_BUCKET,
+    'an S3 bucket, or TYPE:PATH such as azureblob:backups, or TYPE-NAME:PATH such as s3-offsite:backups, where TYPE is a remote storage and NAME has only lower-case letters, digits and hyphens',
+  ],
   secret: [OBJECT_NAME, 'the name of a Secret in this namespace'],
   passwordKey: [/^[-.,\w]+$/, 'a key of a Secret'],
   dataClaim: [OBJECT_NAME, 'the name of a PersistentVolumeClaim in this namespace'],
