@@ -55,7 +55,7 @@ export const ONLY_LONG = files(
   'system/strategies/layouts/layouts.slow',
   'cluster/backups/{every-engine,hosted,lost-backups,major-upgrade,round-trip}',
   'cluster/chart-life/{crd-owners,upgrades}',
-  'cluster/disaster/guides',
+  'cluster/disaster/{guides,second-store}',
   'cluster/{bad-day/*,soak/*,built-in-controller,faults}',
   'compatibility/{backups,recordings}.slow',
   '{backups/driver/year,explain/simulation/oracle,review/merge/observed,tools/build/install}.slow',
@@ -71,7 +71,7 @@ const SCRIPT_PARTS = {
   redis: files('system/strategies/**/redis*'),
   sqlite: files('system/strategies/**/sqlite*'),
   mongodb: files('{system/strategies/contract,compatibility}/mongodb*'),
-  storage: files('system/strategies/**/*'),
+  storage: files('system/strategies/**/*', 'cluster/disaster/second-store'),
 };
 
 /** Gives each file to the first part that has it. */

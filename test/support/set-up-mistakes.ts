@@ -131,6 +131,7 @@ export const MISSING_OBJECTS: Mistakes = [
   ['no-operator', 'does not serve', { application: { apiGroup: 'postgresql.cnpg.io', kind: 'Cluster' } }],
   ['no-storage-secret', 'no Secret backup-s3', { namespace: 'bare' }],
   ['no-azure-secret', 'no Secret backup-azureblob', { className: 'azure' }],
+  ['no-offsite-secret', 'no Secret backup-s3-offsite', { className: 'offsite' }],
   ['no-password', 'no Secret no-password or', { without: ['Secret'] }],
   ['secret-name', 'no Secret login', { parameters: { secret: 'login' } }],
   ['service-name', 'no Service primary', { parameters: { service: 'primary' } }],

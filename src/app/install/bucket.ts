@@ -6,8 +6,6 @@ const S3_URL = /^s3:\/\/[\w.-]+(\/[^:?#]*)?$/i;
 const NAME_WITH_SPACE = /^[^:/]*\s/;
 /** The pods reject such a URI. */
 const PARENT_DIRECTORY = /(^|[:/])\.\.(\/|$)/;
-/** Each namespace's name would become the name of a bucket. */
-const ONLY_SLASHES = /^(s3(-[^:]*)?:)?\/+$/;
 
 /**
  * Parses `--bucket` into the value `backups.bucket`. A leading slash and upper-case letters stay valid: rclone ignores
@@ -20,8 +18,7 @@ export function readBucket(text: string): string {
     );
   if (PARENT_DIRECTORY.test(text)) throw new Error("has '..' in its path: write the path without it");
   if (S3_URL.test(text)) return text.slice('s3://'.length).replace(/\/+$/, '');
-  if (BUCKET_SYNTAX.test(text) && !NAME_WITH_SPACE.test(text) && !ONLY_SLASHES.test(text))
-    return readText(text);
+  if (BUCKET_SYNTAX.test(text) && !NAME_WITH_SPACE.test(text)) return readText(text);
   throw new Error(
     'is not a bucket: write BUCKET/PREFIX or s3://BUCKET/PREFIX, without an endpoint or a login, which belong in the Secret backup-s3; for another back end of rclone, write TYPE:PATH, such as gcs:backups, and for a named store TYPE-NAME:PATH, such as s3-offsite:backups',
   );

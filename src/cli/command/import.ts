@@ -41,6 +41,10 @@ const FLAGS = {
   ...clusterFlags,
   namespace: { ...selectionFlags.namespace, brief: 'Import for the Plans in this namespace' },
   'all-namespaces': { ...selectionFlags['all-namespaces'], brief: 'Import for all Plans (default)' },
+  selector: {
+    ...selectionFlags.selector,
+    brief: 'Import for the Plans with these labels, such as store=offsite',
+  },
   now: decisionFlags.now,
   config: decisionFlags.config,
   ...tableFlags,

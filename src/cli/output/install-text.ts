@@ -58,7 +58,7 @@ const LINES: Readonly<Record<string, (summary: ReleaseSummary) => string>> = {
   'Accepts handovers of': ({ handovers }) => kindsText(handovers),
   'Can run any pod in': ({ runsPodsIn }) => permissionText(runsPodsIn),
   'Can read logs in': ({ readsLogsIn }) => permissionText(readsLogsIn),
-  Backups: ({ backups }) => listText(backups, 'off'),
+  Backups: ({ backups }) => backups.join(', ') || 'off',
   Alerts: alertsText,
   Heartbeat: ({ heartbeat }) => (heartbeat ? 'on' : 'off'),
 };

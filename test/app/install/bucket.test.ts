@@ -26,8 +26,6 @@ test.each([
   's3://vault?region=eu',
   'gs://vault',
   'My Backups',
-  '/',
-  's3:/',
   's3-offsite:',
   's3-offsite://vault',
   's3-Offsite:vault',

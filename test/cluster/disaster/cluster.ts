@@ -74,7 +74,7 @@ orders.spec.applicationRef.name = 'orders-pg';
 export const RENAMED = [databaseWorkload('orders-pg', 'POSTGRES_PASSWORD', 'orders-login'), orders];
 
 /** Starts an API server with the chart and the nightly Plans. Ticks reach each night with `--now`. */
-export async function startCluster(bucket: string, secrets, plans = PLANS) {
+export async function startCluster(bucket: string, secrets, plans = PLANS, claims = {}) {
   const server = await startApiServer(SERVER_OPTIONS);
   onTestFinished(() => server.stop());
   const { kubectl, items, install, installedAccount } = guideCommands(() => server);
@@ -109,11 +109,14 @@ export async function startCluster(bucket: string, secrets, plans = PLANS) {
   await writeFile(config, (await readFile(config, 'utf8')).replace(/urlFile: .*/, 'urlEnv: SINK_URL'));
   let now = FIRST_SLOT;
 
+  /** The variables of the user's shell. */
+  const env: Record<string, string> = { PATH, SINK_URL: sink.url };
+
   function minutehand(line: string, kubeconfig = server.kubeconfig) {
     const argv = [...line.split(' '), '--kubeconfig', kubeconfig];
     const time = argv[0] === 'import' ? [] : ['--now', formatInstant(now)];
     const clock = argv[0] === 'import' ? () => now * 1000 : Date.now;
-    return runMinutehand([...argv, ...time], { clock, env: { PATH, SINK_URL: sink.url } });
+    return runMinutehand([...argv, ...time], { clock, env });
   }
 
   /** Runs ticks with the chart's account, and their pods, until a tick starts no Job. Only with `failures` may a pod fail. */
@@ -122,7 +125,7 @@ export async function startCluster(bucket: string, secrets, plans = PLANS) {
       const { code, stdout, stderr } = await minutehand(`reconcile --full --config ${config}`, account);
       expect(code, stdout + stderr).toBe(0);
       const isIdle = (await list(JOB)).every(({ status }) => status.conditions);
-      const failed = await runJobs(server, 'shop', secrets, formatInstant(now + 20));
+      const failed = await runJobs(server, 'shop', secrets, formatInstant(now + 20), claims);
       if (failures) failures.push(...failed);
       else expect(failed).toEqual([]);
       now += 60;
@@ -152,6 +155,9 @@ export async function startCluster(bucket: string, secrets, plans = PLANS) {
   }
 
   return {
+    server,
+    kubectl,
+    env,
     minutehand,
     work,
     complete,

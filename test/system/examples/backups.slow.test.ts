@@ -81,7 +81,38 @@ describeWith(['helm', 'kustomize'], 'the shipped strategies and classes', () => 
     });
   });
 
+  const withClass = (destination: string, bucket: string) =>
+    `backups: { ${destination}, classes: { far: { type: redis, image: i, parameters: { bucket: "${bucket}" } } } }`;
+
   test.each([
+    ['bucket: b', 's3-offsite:vault', 'redis-s3', 'redis-s3'],
+    ['claim: c', 's3-offsite:vault', 'redis-s3', 'redis-volume'],
+    ['claim: c', 'sftp-site-2:/srv/backups', 'redis-s3', 'redis-volume'],
+    ['claim: c', 'my-vault/live', 'redis-volume', 'redis-volume'],
+    ['claim: c', 'azureblob:my-vault', 'redis-volume', 'redis-volume'],
+    ['bucket: "s3-main:vault"', 'vault', 'redis-s3', 'redis-s3'],
+  ])(
+    'with %s, a class with the bucket %s gets %s, and the others %s',
+    async (destination, bucket, own, others) => {
+      const objects = await objectsOf(withClass(destination, bucket), '--show-only=templates/backups.yaml');
+      const [far, redis] = ['far', 'redis'].map(
+        (name) => objects.find((one) => one?.metadata.name === name).spec.strategies[0],
+      );
+      expect([far.strategyRef.name, redis.strategyRef.name]).toEqual([own, others]);
+      expect([far.parameters.bucket, 'claim' in far.parameters]).toEqual([bucket, own === 'redis-volume']);
+    },
+  );
+
+  test.each([
+    [
+      withClass('claim: c', 's3_offsite:vault'),
+      'class far in backups.classes is invalid; write TYPE-NAME:PATH',
+    ],
+    [withClass('claim: c', 'S3-Offsite:vault'), 'write TYPE-NAME:PATH'],
+    [withClass('bucket: b', 's3-offsite://vault'), 'write TYPE-NAME:PATH'],
+    [withClass('bucket: b', 's3-:vault'), 'write TYPE-NAME:PATH'],
+    [withClass('bucket: b', 'local-x:/srv'), 'has the type local, which is no remote storage'],
+    [withClass('claim: c', 'crypt-x:vault'), 'has the type crypt'],
     ['backups: { bucket: b, claim: c }', 'both set'],
     ['backups: { bucket: b }\nconfig: { jobDriver: "off" }', 'backups need the Job driver'],
     ['backups: { bucket: b, pods: { nodeselector: {} } }', 'nodeselector'],
