@@ -3,7 +3,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { equalsIgnoringDefaults } from '#kubernetes/api/api-defaults.ts';
 import { checkJobUpdate } from '#kubernetes/api/job-update.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
-import { simulateApply } from '#review/diff/compare/live-state.ts';
+import { simulateApply } from '#review/diff/compare/state/live-state.ts';
 import { validateJob } from '#schedules/managed-job/check.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { issueLines } from '#test/kubernetes/api/issue-lines.ts';

@@ -17,9 +17,13 @@ import { assessCoverage, type CoverageInput } from '#review/coverage/assess.ts';
 import { type CoverageChange, coverageChanges } from '#review/coverage/changes.ts';
 import type { Coverage } from '#review/coverage/coverage.ts';
 import { longestGapFinder } from '#review/coverage/longest-gap.ts';
-import { type DeletedObject, deletedObjects, removalOf } from '#review/diff/compare/deleted-objects.ts';
+import {
+  type DeletedObject,
+  deletedObjects,
+  removalOf,
+} from '#review/diff/compare/data-loss/deleted-objects.ts';
+import { shortenedRetention } from '#review/diff/compare/data-loss/shortened-retention.ts';
 import type { ComparedSide } from '#review/diff/compare/lookup.ts';
-import { shortenedRetention } from '#review/diff/compare/shortened-retention.ts';
 import type { ScheduleDiff } from '#review/diff/diff.ts';
 import type { ObjectOutcome } from '#review/merge/outcomes.ts';
 import { unevaluatedIn } from '#review/repository/unrendered/unevaluated.ts';

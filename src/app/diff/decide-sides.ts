@@ -12,8 +12,8 @@ import { allObjects, type Listing, listingOf, type Observed, typeId } from '#cor
 import { keyOf } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
-import { type AssumedState, assumeLatestSlotsRan } from '#review/diff/compare/assume-settled.ts';
 import type { ComparedSide } from '#review/diff/compare/lookup.ts';
+import { type AssumedState, assumeLatestSlotsRan } from '#review/diff/compare/state/assume-settled.ts';
 import { configurationsOf } from './compared-configurations.ts';
 import { idOf, overlayLive, withAssumedStatus } from './live-state.ts';
 import { isSideComplete, type SideInput, sideName, stripRevisionFromMessages } from './side.ts';

@@ -3,7 +3,7 @@
 import type { Manifest } from '#core/model/manifest.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { configMapsOf } from '#review/diff/compare/used-config-maps.ts';
+import { configMapsOf } from '#review/diff/compare/fields/used-config-maps.ts';
 import { fieldOf, type Inventory, manifestId } from '#review/merge/inventory.ts';
 import type { Merge } from '#review/merge/outcomes.ts';
 import type { Problem } from '#review/merge/problem.ts';

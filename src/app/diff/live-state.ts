@@ -5,9 +5,9 @@ import type { SourcedObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { equalsIgnoringDefaults } from '#kubernetes/api/api-defaults.ts';
-import type { AssumedState } from '#review/diff/compare/assume-settled.ts';
-import { simulateApply, withLiveState } from '#review/diff/compare/live-state.ts';
-import { withNextSlot, withoutOutdatedEditTimes } from '#review/diff/compare/next-slot.ts';
+import type { AssumedState } from '#review/diff/compare/state/assume-settled.ts';
+import { simulateApply, withLiveState } from '#review/diff/compare/state/live-state.ts';
+import { withNextSlot, withoutOutdatedEditTimes } from '#review/diff/compare/state/next-slot.ts';
 
 /** Defaults the namespace of namespaced objects, and removes it from cluster-scoped ones. */
 export function withDefaultNamespaces(input: Input, types: readonly ResourceType[]): Input {

@@ -1,7 +1,10 @@
 /** A target can leave the repository without leaving its cluster, so its objects do not count as removed. */
 
 import type { ResourceType } from '#core/object/resource.ts';
-import { type UnresolvedChange, unresolvedChanges } from '#review/diff/compare/unresolved-changes.ts';
+import {
+  type UnresolvedChange,
+  unresolvedChanges,
+} from '#review/diff/compare/unresolved/unresolved-changes.ts';
 import { manifestId } from '#review/merge/inventory.ts';
 import type { Repository } from '#review/repository/repository.ts';
 import type { Target } from '#review/repository/targets/targets.ts';

@@ -16,12 +16,12 @@ import { isRepositoryError, type UnresolvedInput } from '#core/model/unresolved.
 import { keyId } from '#core/object/key.ts';
 import { lazy } from '#core/object/memoized.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { withPartialChanges } from '#review/diff/compare/partial-changes.ts';
+import { withPartialChanges } from '#review/diff/compare/unresolved/partial-changes.ts';
 import {
   byEvidence,
   type UnresolvedChange,
   unresolvedChanges,
-} from '#review/diff/compare/unresolved-changes.ts';
+} from '#review/diff/compare/unresolved/unresolved-changes.ts';
 import type { Repository } from '#review/repository/repository.ts';
 import type { HasOwnerChain, Target } from '#review/repository/targets/targets.ts';
 import type { Trial } from '#review/repository/trials/trial.ts';

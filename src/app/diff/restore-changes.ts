@@ -12,7 +12,7 @@ import { keyOf } from '#core/object/key.ts';
 import type { Json, KubeObject, Place, SourcedObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
-import type { DeletedObject } from '#review/diff/compare/deleted-objects.ts';
+import type { DeletedObject } from '#review/diff/compare/data-loss/deleted-objects.ts';
 import type { ComparedSide } from '#review/diff/compare/lookup.ts';
 import type { ObjectOutcome } from '#review/merge/outcomes.ts';
 import { readObject } from '#source/objects/read-object.ts';

@@ -1,7 +1,7 @@
 import { parseDuration, parseJitter } from '#core/time/duration.ts';
 import { parseInstant } from '#core/time/instant.ts';
 import { compareQuantity, parseQuantity } from '#kubernetes/api/quantity.ts';
-import type { ValueEquivalence } from '#review/diff/compare/declared-fields.ts';
+import type { ValueEquivalence } from '#review/diff/compare/fields/declared-fields.ts';
 
 const DURATION_FIELD = /(jitter|timeout|interval|duration|deadline|ttl|period)$/i;
 const TIME_FIELD = /(time|timestamp)$/i;

@@ -2,9 +2,12 @@
 
 import { keyOf } from '#core/object/key.ts';
 import type { Json, SourcedObject } from '#core/object/object.ts';
-import { contentEdits } from '#review/diff/compare/content-edits.ts';
-import { manifestEdit } from '#review/diff/compare/manifest-edit.ts';
-import { isContainerChange, type UnresolvedChange } from '#review/diff/compare/unresolved-changes.ts';
+import { manifestEdit } from '#review/diff/compare/fields/manifest-edit.ts';
+import { contentEdits } from '#review/diff/compare/unresolved/content-edits.ts';
+import {
+  isContainerChange,
+  type UnresolvedChange,
+} from '#review/diff/compare/unresolved/unresolved-changes.ts';
 import type { Trial } from '#review/repository/trials/trial.ts';
 
 /** Labels are left out, because they change with each version of a chart. */

@@ -8,13 +8,13 @@ import type { ResourceType } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
 import type { CoverageChange } from '#review/coverage/changes.ts';
-import type { DeletedObject } from '#review/diff/compare/deleted-objects.ts';
-import type { DayCount, FiringChanges } from '#review/diff/compare/firing-changes.ts';
-import type { ManifestEdit } from '#review/diff/compare/manifest-edit.ts';
-import type { MergeEffects } from '#review/diff/compare/merge-effects.ts';
+import type { DeletedObject } from '#review/diff/compare/data-loss/deleted-objects.ts';
+import type { ManifestEdit } from '#review/diff/compare/fields/manifest-edit.ts';
+import type { DayCount, FiringChanges } from '#review/diff/compare/firings/firing-changes.ts';
+import type { PeakChange } from '#review/diff/compare/firings/peaks.ts';
 import type { ObjectResult } from '#review/diff/compare/object-results.ts';
-import type { PeakChange } from '#review/diff/compare/peaks.ts';
-import type { UnresolvedChange } from '#review/diff/compare/unresolved-changes.ts';
+import type { MergeEffects } from '#review/diff/compare/on-merge/merge-effects.ts';
+import type { UnresolvedChange } from '#review/diff/compare/unresolved/unresolved-changes.ts';
 
 /** `affected`: the schedule is unchanged, but a changed referent or predecessor alters its behaviour. */
 export const OBJECT_CHANGES = ['added', 'removed', 'changed', 'affected'] as const;

@@ -3,7 +3,7 @@
 import { isRepositoryError } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
 import { looksLikeCron } from '#core/text/cron-pattern.ts';
-import type { UnresolvedChange, ValueChange } from '#review/diff/compare/unresolved-changes.ts';
+import type { UnresolvedChange, ValueChange } from '#review/diff/compare/unresolved/unresolved-changes.ts';
 import type { Diff, Tripped } from './diff.ts';
 
 /** Some of these match no guard, such as a new cron expression that had no effect, but the reader must see them. */

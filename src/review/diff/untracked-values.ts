@@ -6,7 +6,7 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { Json } from '#core/object/object.ts';
-import type { ManifestEdit } from '#review/diff/compare/manifest-edit.ts';
+import type { ManifestEdit } from '#review/diff/compare/fields/manifest-edit.ts';
 import type { Diff, ReferentDiff, ScheduleDiff } from './diff.ts';
 
 /** The fields that name, select or time something. Templates compose them, so no file has them whole. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { withLiveState } from '#review/diff/compare/live-state.ts';
+import { withLiveState } from '#review/diff/compare/state/live-state.ts';
 import {
   commandAt,
   SITUATIONS,

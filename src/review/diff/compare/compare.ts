@@ -7,19 +7,19 @@ import { distinctBy } from '#core/object/distinct.ts';
 import { compareKeys, compareText, keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
 import { groupOf, type ResourceType, versionOf } from '#core/object/resource.ts';
+import { declaredEdit, type ValueEquivalence } from '#review/diff/compare/fields/declared-fields.ts';
+import { usedConfigMaps } from '#review/diff/compare/fields/used-config-maps.ts';
+import { imageUpdates, isVersionBump } from '#review/diff/compare/fields/version-bumps.ts';
+import { dayChanges } from '#review/diff/compare/firings/firing-changes.ts';
+import { firingsFinder, type Window } from '#review/diff/compare/firings/firings.ts';
+import { type PeakChange, peakChanges } from '#review/diff/compare/firings/peaks.ts';
+import { type StartTotals, totalStarts } from '#review/diff/compare/firings/starts.ts';
+import { followerFinder } from '#review/diff/compare/followers/follower-starts.ts';
+import type { DiffedSchedule } from '#review/diff/compare/on-merge/merge-effects.ts';
 import type { Diff, ObjectChange, ReferentDiff, ScheduleDiff, StatusBasis } from '#review/diff/diff.ts';
 import { type ComparedKind, compareSchedule, type DiffContext } from './compare-schedule.ts';
-import { declaredEdit, type ValueEquivalence } from './declared-fields.ts';
-import { dayChanges } from './firing-changes.ts';
-import { firingsFinder, type Window } from './firings.ts';
-import { followerFinder } from './follower-starts.ts';
 import { type ComparedSide, indexDiffSide, type Lookup, problemChanges } from './lookup.ts';
-import type { DiffedSchedule } from './merge-effects.ts';
-import { type PeakChange, peakChanges } from './peaks.ts';
 import { withRenames } from './renames.ts';
-import { type StartTotals, totalStarts } from './starts.ts';
-import { usedConfigMaps } from './used-config-maps.ts';
-import { imageUpdates, isVersionBump } from './version-bumps.ts';
 
 interface TargetSides {
   readonly base: ComparedSide;

@@ -4,7 +4,7 @@ import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import type { StartProblems } from '#health/next-run/next-run.ts';
-import type { DiffedSchedule } from './merge-effects.ts';
+import type { DiffedSchedule } from '#review/diff/compare/on-merge/merge-effects.ts';
 
 /** The base or the head of a diff, evaluated as a tick would evaluate it. */
 export interface ComparedSide {

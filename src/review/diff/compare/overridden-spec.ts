@@ -4,7 +4,7 @@ import { CRON_ANNOTATION } from '#core/object/annotations.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
 import { splitWords } from '#core/slot/blanks.ts';
-import type { DiffedSchedule } from './merge-effects.ts';
+import type { DiffedSchedule } from '#review/diff/compare/on-merge/merge-effects.ts';
 
 /** A zone prefix applies to the calendar too. */
 function withoutZone(expression: string): string {

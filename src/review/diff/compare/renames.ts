@@ -3,9 +3,9 @@ import { canonicalJson } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
+import { declaredEdit } from '#review/diff/compare/fields/declared-fields.ts';
 import type { ScheduleDiff } from '#review/diff/diff.ts';
 import type { DiffContext } from './compare-schedule.ts';
-import { declaredEdit } from './declared-fields.ts';
 
 /** The fields that say what a schedule does. Unrelated schedules often have the same times. */
 const WORK_FIELD =

@@ -16,8 +16,8 @@ import { UNDEPLOYED_REASONS } from '#core/model/undeployed.ts';
 import { UNRESOLVED_REASONS } from '#core/model/unresolved.ts';
 import { COVERAGE_CHANGES } from '#review/coverage/changes.ts';
 import { coverageRowShape } from '#review/coverage/coverage-schema.ts';
-import { DELETION_EFFECTS } from '#review/diff/compare/deleted-objects.ts';
-import { FIRES_NOW_CAUSES } from '#review/diff/compare/fires-now.ts';
+import { DELETION_EFFECTS } from '#review/diff/compare/data-loss/deleted-objects.ts';
+import { FIRES_NOW_CAUSES } from '#review/diff/compare/on-merge/fires-now.ts';
 import { GUARD_NAMES, OBJECT_CHANGES, STATUS_BASES, TOTAL_NAMES } from '#review/diff/diff.ts';
 import { OUTCOMES } from '#review/merge/outcomes.ts';
 

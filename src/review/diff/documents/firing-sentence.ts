@@ -1,6 +1,6 @@
 import { countWithNoun } from '#core/text/plural.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import type { Firing } from '#review/diff/compare/firings.ts';
+import type { Firing } from '#review/diff/compare/firings/firings.ts';
 import type { ScheduleDiff } from '#review/diff/diff.ts';
 import { nextBeyond } from './next-beyond.ts';
 

@@ -6,8 +6,8 @@ import { distinctBy } from '#core/object/distinct.ts';
 import { compareKeys, keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { isLoss } from '#review/coverage/changes.ts';
-import type { DeletedObject } from '#review/diff/compare/deleted-objects.ts';
-import type { UnresolvedChange } from '#review/diff/compare/unresolved-changes.ts';
+import type { DeletedObject } from '#review/diff/compare/data-loss/deleted-objects.ts';
+import type { UnresolvedChange } from '#review/diff/compare/unresolved/unresolved-changes.ts';
 import {
   type Accepted,
   type Diff,

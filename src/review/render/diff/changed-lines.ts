@@ -5,7 +5,7 @@ import { isScalar, type Pair, stringify } from 'yaml';
 import { compareText } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
 import { plural } from '#core/text/plural.ts';
-import type { ManifestEdit } from '#review/diff/compare/manifest-edit.ts';
+import type { ManifestEdit } from '#review/diff/compare/fields/manifest-edit.ts';
 import type { ScheduleDiff } from '#review/diff/diff.ts';
 
 const CONTEXT_LINES = 3;

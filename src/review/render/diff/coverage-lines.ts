@@ -3,7 +3,7 @@ import { listed, plural } from '#core/text/plural.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { type CoverageChange, coverageSentence, mayBeProtected } from '#review/coverage/changes.ts';
 import type { CoverageRow } from '#review/coverage/coverage.ts';
-import type { DeletedObject } from '#review/diff/compare/deleted-objects.ts';
+import type { DeletedObject } from '#review/diff/compare/data-loss/deleted-objects.ts';
 import type { Diff } from '#review/diff/diff.ts';
 import { coverageRowName } from '#review/render/coverage/coverage-table.ts';
 import { acrossTargets } from './condense.ts';

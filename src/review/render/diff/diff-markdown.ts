@@ -12,7 +12,7 @@ import {
 } from '#render/markdown/fit-markdown.ts';
 import { messageMarkdown } from '#render/markdown/message-markdown.ts';
 import type { ScheduleWords } from '#render/text/schedule-words.ts';
-import type { ManifestEdit } from '#review/diff/compare/manifest-edit.ts';
+import type { ManifestEdit } from '#review/diff/compare/fields/manifest-edit.ts';
 import type { Diff, Tripped } from '#review/diff/diff.ts';
 import { isRelevant, isRelevantInput, showsSchedule, tripsGuard } from '#review/diff/relevance.ts';
 import {

@@ -5,7 +5,7 @@ import { maskedText } from '#render/text/masked-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { ColorRole, TextOptions } from '#render/text/palette.ts';
 import { hanging } from '#render/text/wrap.ts';
-import type { ManifestEdit } from '#review/diff/compare/manifest-edit.ts';
+import type { ManifestEdit } from '#review/diff/compare/fields/manifest-edit.ts';
 import type { Diff, ScheduleDiff, Tripped } from '#review/diff/diff.ts';
 import { changeWord, linesOf, type ObjectDiff } from './change-groups.ts';
 import { changedLines, likenessOfEdit } from './changed-lines.ts';

@@ -5,7 +5,7 @@ import {
   unresolvedSentence,
   type ValueChange,
   valueChangeText,
-} from '#review/diff/compare/unresolved-changes.ts';
+} from '#review/diff/compare/unresolved/unresolved-changes.ts';
 import type { Diff, Tripped } from '#review/diff/diff.ts';
 import { mayDeleteStorage, showsSchedule, tripsGuard } from '#review/diff/relevance.ts';
 

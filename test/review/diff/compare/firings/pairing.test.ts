@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { instant } from '#core/time/instant.ts';
-import type { Firing } from '#review/diff/compare/firings.ts';
-import { type FiringPair, pairFirings } from '#review/diff/compare/pairing.ts';
+import type { Firing } from '#review/diff/compare/firings/firings.ts';
+import { type FiringPair, pairFirings } from '#review/diff/compare/firings/pairing.ts';
 
 const HOUR = 3600;
 const DAY = 24 * HOUR;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { sameValue } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
-import { simulateApply, withLiveState } from '#review/diff/compare/live-state.ts';
+import { simulateApply, withLiveState } from '#review/diff/compare/state/live-state.ts';
 
 const isSame = (_key: string, a: Json, b: Json): boolean => sameValue(a, b);
 

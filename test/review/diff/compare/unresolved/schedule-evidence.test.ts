@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import type { UnresolvedReason } from '#core/model/unresolved.ts';
-import { unresolvedChanges } from '#review/diff/compare/unresolved-changes.ts';
+import { unresolvedChanges } from '#review/diff/compare/unresolved/unresolved-changes.ts';
 
 function changes(before: string, after: string, reason: UnresolvedReason = 'remote-chart') {
   const side = (text: string) => [

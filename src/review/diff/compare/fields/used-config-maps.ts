@@ -4,10 +4,10 @@ import type { Manifest } from '#core/model/manifest.ts';
 import { leavesOf } from '#core/model/unresolved.ts';
 import type { KubeObject, ObjectKey, Place } from '#core/object/object.ts';
 import { storedFields } from '#core/object/value-at.ts';
+import type { DiffContext } from '#review/diff/compare/compare-schedule.ts';
 import type { ReferentDiff } from '#review/diff/diff.ts';
 import type { ObjectOutcome } from '#review/merge/outcomes.ts';
 import { withoutHash } from '#review/references/name-index.ts';
-import type { DiffContext } from './compare-schedule.ts';
 import { declaredAddition, declaredEdit } from './declared-fields.ts';
 
 const REFERENCE_FIELDS: readonly unknown[] = ['configMap', 'configMapRef', 'configMapKeyRef'];

@@ -13,7 +13,7 @@ import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import type { DiffedSchedule } from './merge-effects.ts';
+import type { DiffedSchedule } from '#review/diff/compare/on-merge/merge-effects.ts';
 
 /** The assumed state of a schedule. The status and the creation time are set only if the manifest has no status. */
 export interface AssumedState {

@@ -1,8 +1,8 @@
 import { timingOf } from '#core/decide/entry-timing.ts';
 import { type AnyEntry, asDecidedEntry } from '#core/forecast/entries.ts';
+import type { DiffedSchedule } from '#review/diff/compare/on-merge/merge-effects.ts';
 import { countDays } from './firing-changes.ts';
 import type { Firing, FiringsFinder, Window } from './firings.ts';
-import type { DiffedSchedule } from './merge-effects.ts';
 import { newStartCounts, type StartCounts } from './peaks.ts';
 
 export interface StartTotals {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { JsonObject } from '#core/object/object.ts';
-import { lostStorage } from '#review/diff/compare/lost-storage.ts';
+import { lostStorage } from '#review/diff/compare/unresolved/lost-storage.ts';
 
 const CLAIM = { type: 'persistentVolumeClaim', size: '5Gi', accessMode: 'ReadWriteOnce' };
 const data = (block: JsonObject): JsonObject => ({ persistence: { data: block } });

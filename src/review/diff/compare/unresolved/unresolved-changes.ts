@@ -11,9 +11,9 @@ import {
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText, keyText } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
+import { type ManifestEdit, manifestEdit } from '#review/diff/compare/fields/manifest-edit.ts';
 import { contentEdits, type LeafEdit } from './content-edits.ts';
 import { lostStorage } from './lost-storage.ts';
-import { type ManifestEdit, manifestEdit } from './manifest-edit.ts';
 import { withMovedFiles } from './moved-inputs.ts';
 import { pairInputs } from './pair-inputs.ts';
 import { evidenceFirst, isSwitchEdit, touchesSchedule } from './schedule-evidence.ts';

@@ -2,8 +2,8 @@
 
 import type { FieldDiff } from '#core/change/field-diff.ts';
 import { distinctBy } from '#core/object/distinct.ts';
+import { hasDifferences } from '#review/diff/compare/compare-schedule.ts';
 import type { ImageUpdate, ReferentDiff, ScheduleDiff } from '#review/diff/diff.ts';
-import { hasDifferences } from './compare-schedule.ts';
 
 const VERSION_LABEL = /\/labels\/(?:helm\.sh~1chart|chart|app\.kubernetes\.io~1version)$/;
 const TAGGED_IMAGE = /^([^\s@]+?)(?::(\w[\w.-]*))?(?:@\w+:\w+)?$/;

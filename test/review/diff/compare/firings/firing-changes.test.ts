@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { type FiringChanges, firingChanges } from '#review/diff/compare/firing-changes.ts';
-import type { Firing } from '#review/diff/compare/firings.ts';
+import { type FiringChanges, firingChanges } from '#review/diff/compare/firings/firing-changes.ts';
+import type { Firing } from '#review/diff/compare/firings/firings.ts';
 
 const START = 1_780_000_020;
 

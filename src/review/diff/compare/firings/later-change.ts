@@ -6,8 +6,8 @@ import { countBetween, firstAfter } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { DAY, HOUR, YEAR } from '#core/time/units.ts';
+import type { DiffedSchedule } from '#review/diff/compare/on-merge/merge-effects.ts';
 import type { LaterChange } from '#review/diff/diff.ts';
-import type { DiffedSchedule } from './merge-effects.ts';
 
 /** Bounds the search if an exclusion names a date such as 9999-12-31. */
 const MAX_REACH = 10 * YEAR;

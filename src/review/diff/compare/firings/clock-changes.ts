@@ -3,9 +3,9 @@ import { triggerDstNotes } from '#core/forecast/triggers.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { DstNote } from '#core/slot/notes.ts';
 import type { Instant } from '#core/time/instant.ts';
+import type { DiffedSchedule } from '#review/diff/compare/on-merge/merge-effects.ts';
 import type { ClockChange } from '#review/diff/diff.ts';
 import type { Window } from './firings.ts';
-import type { DiffedSchedule } from './merge-effects.ts';
 
 function notesOf(side: DiffedSchedule | undefined, { now, until }: Window): ReadonlyMap<Instant, DstNote> {
   const notes = side?.entry?.schedule.suspended ? [] : triggerDstNotes(triggersOf(side?.entry), now, until);

@@ -8,8 +8,8 @@ import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { linesOf, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { MINUTE } from '#core/time/units.ts';
-import type { FollowerFinder } from './follower-starts.ts';
-import type { DiffedSchedule } from './merge-effects.ts';
+import type { FollowerFinder } from '#review/diff/compare/followers/follower-starts.ts';
+import type { DiffedSchedule } from '#review/diff/compare/on-merge/merge-effects.ts';
 
 /**
  * A future start of a schedule. With `until` it is a range, because the time depends on a uid that is not assigned

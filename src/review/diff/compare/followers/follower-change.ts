@@ -4,11 +4,11 @@ import { asDecidedEntry } from '#core/forecast/entries.ts';
 import { nextSlotOfVerdict } from '#core/model/verdict.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { YEAR } from '#core/time/units.ts';
+import type { Window } from '#review/diff/compare/firings/firings.ts';
+import { firstOnlyIn } from '#review/diff/compare/firings/later-change.ts';
+import type { DiffedSchedule } from '#review/diff/compare/on-merge/merge-effects.ts';
 import type { FollowerStarts, LaterChange } from '#review/diff/diff.ts';
-import type { Window } from './firings.ts';
 import type { ChainLink, FollowerFinder } from './follower-starts.ts';
-import { firstOnlyIn } from './later-change.ts';
-import type { DiffedSchedule } from './merge-effects.ts';
 
 function earliestOf(times: readonly (Instant | undefined)[]): Instant | undefined {
   const known = times.filter((time) => time !== undefined);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { instant } from '#core/time/instant.ts';
-import { newStartCounts, peakChanges } from '#review/diff/compare/peaks.ts';
+import { newStartCounts, peakChanges } from '#review/diff/compare/firings/peaks.ts';
 
 const NOW = instant(1_780_000_020);
 const WINDOW = { now: NOW, until: instant(NOW + 3600) };
