@@ -18,6 +18,7 @@ import { readObject } from '#store/cluster/http/read-object.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { isBuiltIn } from '#store/cluster/http/served-kind.ts';
 import type { ListOptions } from '#store/port.ts';
+import type { Allowance } from './allowance.ts';
 import { type PagingState, type PendingPage, requestPage } from './page-prefetch.ts';
 import { deduplicateInPlace } from './share-values.ts';
 
@@ -45,8 +46,7 @@ export interface PagedListRequest extends Omit<ListOptions, 'without'> {
   readonly labels?: Readonly<Record<string, string>> | undefined;
   /** Excludes objects with this field value, if the server supports it. */
   readonly without?: FieldValue | undefined;
-  /** The number of objects still allowed, shared by all namespaces of a list. Negative once it is exceeded. */
-  readonly allowance?: { left: number } | undefined;
+  readonly allowance?: Allowance | undefined;
   /** Called after each page except the last. */
   readonly onLargeList?: (() => void) | undefined;
 }
@@ -119,12 +119,9 @@ function pathOf(request: PagedListRequest): (token: string | undefined) => strin
   };
 }
 
-/** Charges a page to the allowance. Without a selector, the server also reports how many objects remain. */
-function isExceeded(allowance: PagedListRequest['allowance'], count: number, metadata: unknown): boolean {
-  if (allowance === undefined) return false;
-  const remaining = isObject(metadata) ? Number(metadata['remainingItemCount'] ?? 0) : 0;
-  allowance.left = count + remaining > allowance.left ? -1 : allowance.left - count;
-  return allowance.left < 0;
+/** The number of objects on later pages. The server reports it only for a list without a selector. */
+function remainingCount(metadata: unknown): number {
+  return isObject(metadata) ? Number(metadata['remainingItemCount'] ?? 0) : 0;
 }
 
 function shrink(
@@ -150,7 +147,8 @@ async function readPage(
   if (answer.state !== 'ok') return toListFailure(answer, type, token === undefined);
   const { items, metadata } = answer.body;
   if (!Array.isArray(items)) return { state: 'unreadable', reason: 'the response is not a list' };
-  if (isExceeded(allowance, items.length, metadata)) return TOO_LARGE;
+  allowance?.charge(items.length, remainingCount(metadata));
+  if (allowance?.isExceeded()) return TOO_LARGE;
   const read = items.map((item) => readObject(item, type));
   if (!read.every((object) => object !== undefined))
     return { state: 'unreadable', reason: 'a listed object has no metadata' };
@@ -172,7 +170,7 @@ export async function listPages(client: ApiClient, request: PagedListRequest): P
 }
 
 async function listOnce(client: ApiClient, request: PagedListRequest): Promise<Outcome> {
-  if (isExceeded(request.allowance, 0, undefined)) return TOO_LARGE;
+  if (request.allowance?.isExceeded()) return TOO_LARGE;
   // A list that may be abandoned does not prefetch.
   const reading: PagingState = { client, pathOf: pathOf(request), isOver: request.allowance !== undefined };
   try {

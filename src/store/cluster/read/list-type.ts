@@ -1,3 +1,5 @@
+/** Decides where to list a type, in the whole cluster or in some namespaces, and combines the results into one listing. */
+
 import {
   type ListError,
   type Listing,
@@ -10,18 +12,14 @@ import { compareSources } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { ApiClient } from '#store/cluster/http/client.ts';
-import { isBuiltIn } from '#store/cluster/http/served-kind.ts';
 import type { NamespaceScope } from '#store/cluster/http/session.ts';
-import { mapLimited } from '#store/map-concurrently.ts';
 import type { ListOptions } from '#store/port.ts';
+import { newAllowance } from './allowance.ts';
 import { clusterListForbiddenError, deniedIn, noResponseError } from './list-errors.ts';
+import { listNamespaces, type TypeListRequest } from './list-namespaces.ts';
 import { listPages, type PagedListRequest, type PagedListResult } from './list-pages.ts';
 
-function readOf(objects: readonly KubeObject[], scope?: ListingScope): Extract<Listing, { state: 'read' }> {
-  const sourced = objects.map((object) => ({ object })).sort(compareSources);
-  return { state: 'read', objects: sourced, ...(scope === undefined ? {} : { scope }) };
-}
-
+type Read = Extract<PagedListResult, { state: 'read' }>;
 type Unread = Extract<PagedListResult, { state: 'forbidden' | 'unreadable' }>;
 
 interface ListRequest {
@@ -37,13 +35,8 @@ interface ListRequest {
   readonly onLargeList?: (() => void) | undefined;
 }
 
+/** `without` is the filter that is sent to the server, which `narrowing.without` only permits. */
 type PartRequest = ListRequest & Pick<PagedListRequest, 'allowance' | 'without'>;
-
-/** The number of concurrent namespace lists. */
-const LISTS_AT_ONCE = { first: 8, later: 32 };
-const FEW_LISTS = 16;
-/** Each long list holds up to two full pages in memory. */
-const LONG_LISTS_AT_ONCE = 2;
 
 const NOTHING_WITHIN_REACH: Listing = {
   state: 'read',
@@ -51,11 +44,19 @@ const NOTHING_WITHIN_REACH: Listing = {
   scope: { namespaces: new Set(), reason: 'none of these namespaces is selected' },
 };
 
+function readListing(
+  objects: readonly KubeObject[],
+  scope?: ListingScope,
+): Extract<Listing, { state: 'read' }> {
+  const sourced = objects.map((object) => ({ object })).sort(compareSources);
+  return { state: 'read', objects: sourced, ...(scope === undefined ? {} : { scope }) };
+}
+
 function reasonOf(pages: Unread): string {
   return pages.state === 'forbidden' ? pages.message : pages.reason;
 }
 
-function unreadable(pages: Unread, fault: (message: string) => ListError, server: string): Listing {
+function unreadableListing(pages: Unread, fault: (message: string) => ListError, server: string): Listing {
   const reason = reasonOf(pages);
   if (pages.state === 'forbidden') return { state: 'unreadable', reason, fault: fault(reason) };
   const { cause } = pages;
@@ -67,79 +68,48 @@ function scopeWithout(without: FieldValue, namespaces: readonly string[]): Listi
   return { namespaces: new Set(namespaces), reason: NOT_IN_THIS_TICK, without };
 }
 
-function pagesRequest(request: PartRequest, namespace: string): PagedListRequest {
+function pagesRequest(request: PartRequest): TypeListRequest {
   const { type, labels, narrowing, without, allowance, onLargeList } = request;
-  return { ...narrowing, type, namespace, labels, without, allowance, onLargeList };
+  return { ...narrowing, type, labels, without, allowance, onLargeList };
 }
 
-/** Whether the first pages are small enough to request together, without knowing how long the lists are. */
-function startsSmall({ allowance, without, narrowing }: PartRequest, namespaces: readonly string[]): boolean {
-  // Only a list that follows its schedules names namespaces. The type of any other may not be served.
-  if (narrowing?.namespaces === undefined) return false;
-  return allowance !== undefined && without === undefined && namespaces.length <= FEW_LISTS;
+/** If the server has filtered the lists of some namespaces, only the others are complete. */
+function scopeOf(namespaces: readonly string[], read: ReadonlyMap<string, Read>): ListingScope {
+  const without = [...read.values()].find((pages) => pages.without !== undefined)?.without;
+  if (without === undefined)
+    return {
+      namespaces: new Set(namespaces),
+      reason: `only the namespaces ${namespaces.join(', ')} are read`,
+    };
+  const unfiltered = namespaces.filter((namespace) => read.get(namespace)?.without === undefined);
+  return scopeWithout(without, unfiltered);
 }
 
-/**
- * Lists one namespace first, to learn whether the server has the type, whether it supports the field selector, and
- * how long the lists are.
- */
-async function listEach(
-  client: ApiClient,
-  request: PartRequest,
-  namespaces: readonly string[],
-): Promise<readonly PagedListResult[]> {
-  const list = (asked: PartRequest) => (namespace: string) =>
-    listPages(client, pagesRequest(asked, namespace));
-  const [first, ...others] = namespaces;
-  const atOnce = request.narrowing?.reduce ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE;
-  const isPlain = (request.without ?? request.allowance) === undefined;
-  if (first === undefined || (isPlain && isBuiltIn(request.type)))
-    return mapLimited(namespaces, atOnce, list(request));
-  if (startsSmall(request, namespaces))
-    return mapLimited(namespaces, { first: 1, later: FEW_LISTS }, list(request));
-  const pages = await list(request)(first);
-  if (pages.state === 'absent') return namespaces.map(() => pages);
-  if (isPlain) return [pages, ...(await mapLimited(others, atOnce, list(request)))];
-  const isRejected = pages.state === 'read' && pages.without === undefined;
-  const asked = isRejected ? { ...request, without: undefined } : request;
-  const expected = pages.state === 'read' ? pages.objects.length * others.length : 0;
-  const isLong =
-    expected > (request.allowance?.left ?? Infinity) || (isRejected && request.narrowing?.reduce);
-  return [pages, ...(await mapLimited(others, isLong ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE, list(asked)))];
-}
-
-/** Lists namespaces concurrently. An unreadable namespace is recorded as a gap and does not fail the others. */
-async function byNamespace(
+/** Lists some namespaces. One that is unreadable is recorded as incomplete, and does not fail the others. */
+async function listIn(
   client: ApiClient,
   request: PartRequest,
   namespaces: readonly string[],
 ): Promise<Listing> {
-  const read = new Map<string, Extract<PagedListResult, { state: 'read' }>>();
+  const results = await listNamespaces(client, pagesRequest(request), namespaces);
+  const read = new Map<string, Read>();
   const unread = new Map<string, Unread>();
-  let absent = 0;
-  const answers = await listEach(client, request, namespaces);
   for (const [index, namespace] of namespaces.entries()) {
-    const pages = answers[index];
-    if (pages === undefined) continue;
+    const pages = results[index];
+    if (pages === undefined || pages.state === 'absent') continue;
     if (pages.state === 'read') read.set(namespace, pages);
-    else if (pages.state === 'absent') absent += 1;
     else unread.set(namespace, pages);
   }
-  if (absent > 0 && read.size === 0) return { state: 'absent' };
-  const [first] = unread.values();
-  if (first !== undefined && unread.size === namespaces.length) {
-    const same = [...unread].filter(([, { state }]) => state === first.state);
-    const places = same.map(([namespace]) => namespace);
-    return unreadable(first, (message) => deniedIn(message, request.type, places), request.server);
+  if (read.size === 0 && results.some(({ state }) => state === 'absent')) return { state: 'absent' };
+
+  const [failure] = unread.values();
+  if (failure !== undefined && unread.size === namespaces.length) {
+    const alike = namespaces.filter((namespace) => unread.get(namespace)?.state === failure.state);
+    return unreadableListing(failure, (message) => deniedIn(message, request.type, alike), request.server);
   }
-  const parts = [...read.values()].filter(({ without }) => without !== undefined);
-  const wholes = namespaces.filter((namespace) => read.get(namespace)?.without === undefined);
-  const reason = `only the namespaces ${namespaces.join(', ')} are read`;
-  const without = parts[0]?.without;
-  const scope =
-    without === undefined ? { namespaces: new Set(namespaces), reason } : scopeWithout(without, wholes);
+
   const objects = [...read.values()].flatMap((pages) => pages.objects);
-  const listing = readOf(objects, scope);
+  const listing = readListing(objects, scopeOf(namespaces, read));
   const incomplete = new Map([...unread].map(([namespace, pages]) => [namespace, reasonOf(pages)]));
   return incomplete.size === 0 ? listing : { ...listing, incomplete };
 }
@@ -150,41 +120,55 @@ function narrowedTo(wanted: readonly string[], { namespaces, fallback }: Namespa
   return bounds.length === 0 ? wanted : wanted.filter((one) => bounds.includes(one));
 }
 
+/** Lists the namespaces that the caller has named, as far as the store reads them. */
+async function listWanted(
+  client: ApiClient,
+  request: PartRequest,
+  wanted: readonly string[],
+): Promise<Listing> {
+  const { reach, narrowing = {} } = request;
+  // An optional list follows a schedule that was read, which may be outside the selected namespace.
+  const within = narrowedTo(wanted, narrowing.optional ? { ...reach, fallback: [] } : reach);
+  if (within.length === 0) return NOTHING_WITHIN_REACH;
+  const without = narrowing.reduce && narrowing.without;
+  return listIn(client, { ...request, without }, within);
+}
+
+/** Replaces a forbidden cluster-wide list. Returns undefined if there is no namespace to try. */
+async function listFallback(client: ApiClient, request: PartRequest): Promise<Listing | undefined> {
+  const { reach, lastResort } = request;
+  if (reach.fallback.length > 0) return listIn(client, request, reach.fallback);
+  if (lastResort === undefined) return undefined;
+  const listing = await listIn(client, request, [lastResort.namespace]);
+  if (listing.state === 'read') lastResort.onUse();
+  return listing;
+}
+
+async function listClusterWide(client: ApiClient, request: PartRequest): Promise<Listing> {
+  const { type, narrowing, server } = request;
+  const pages = await listPages(client, { ...pagesRequest(request), namespace: '' });
+  if (pages.state === 'absent') return pages;
+  if (pages.state === 'read')
+    return readListing(pages.objects, pages.without && scopeWithout(pages.without, []));
+  const mayFallBack = pages.state === 'forbidden' && type.namespaced && !narrowing?.isSpeculative;
+  const fallback = mayFallBack ? await listFallback(client, request) : undefined;
+  return fallback ?? unreadableListing(pages, (message) => clusterListForbiddenError(message, type), server);
+}
+
+async function listWithinReach(client: ApiClient, request: PartRequest): Promise<Listing> {
+  const { type, reach, narrowing = {} } = request;
+  if (!type.namespaced) return listClusterWide(client, request);
+  if (narrowing.namespaces !== undefined) return listWanted(client, request, narrowing.namespaces);
+  const filtered = { ...request, without: narrowing.without };
+  if (reach.namespaces.length === 0) return listClusterWide(client, filtered);
+  // A speculative list is worth its cost only if one request covers all namespaces.
+  return narrowing.isSpeculative ? NOTHING_WITHIN_REACH : listIn(client, filtered, reach.namespaces);
+}
+
 /** Lists a type in the store's namespaces. A type that is not served is `absent`. */
 export async function listType(client: ApiClient, request: ListRequest): Promise<Listing> {
-  const left = request.narrowing?.atMost;
-  const allowance = left === undefined ? undefined : { left };
-  const listing = await listNarrowed(client, { ...request, allowance });
-  return allowance !== undefined && allowance.left < 0 ? TOO_LARGE : listing;
-}
-
-async function listNarrowed(client: ApiClient, request: PartRequest): Promise<Listing> {
-  const { type, reach, narrowing = {} } = request;
-  const wanted = narrowing.namespaces;
-  if (type.namespaced && wanted !== undefined) {
-    // An optional list follows a schedule that was read, which may be outside the selected namespace.
-    const within = narrowedTo(wanted, narrowing.optional ? { ...reach, fallback: [] } : reach);
-    const without = narrowing.reduce && narrowing.without;
-    return within.length > 0 ? byNamespace(client, { ...request, without }, within) : NOTHING_WITHIN_REACH;
-  }
-  return listReach(client, { ...request, without: type.namespaced ? narrowing.without : undefined });
-}
-
-async function listReach(client: ApiClient, request: PartRequest): Promise<Listing> {
-  const { type, reach } = request;
-  const { namespaces, fallback } = reach;
-  const isSpeculative = request.narrowing?.isSpeculative === true;
-  if (type.namespaced && namespaces.length > 0)
-    return isSpeculative ? NOTHING_WITHIN_REACH : byNamespace(client, request, namespaces);
-  const pages = await listPages(client, pagesRequest(request, ''));
-  if (pages.state === 'read') return readOf(pages.objects, pages.without && scopeWithout(pages.without, []));
-  if (pages.state === 'absent') return pages;
-  const mayNarrow = pages.state === 'forbidden' && type.namespaced && !isSpeculative;
-  if (mayNarrow && fallback.length > 0) return byNamespace(client, request, fallback);
-  if (mayNarrow && request.lastResort !== undefined) {
-    const listing = await byNamespace(client, request, [request.lastResort.namespace]);
-    if (listing.state === 'read') request.lastResort.onUse();
-    return listing;
-  }
-  return unreadable(pages, (message) => clusterListForbiddenError(message, type), request.server);
+  const atMost = request.narrowing?.atMost;
+  const allowance = atMost === undefined ? undefined : newAllowance(atMost);
+  const listing = await listWithinReach(client, { ...request, allowance });
+  return allowance?.isExceeded() ? TOO_LARGE : listing;
 }
