@@ -2,8 +2,8 @@ import type { LabelledReference, LiveObject, LiveReference } from '#core/kind/dr
 import type { Precondition } from '#core/model/change.ts';
 import type { ContainerLog } from '#core/model/container-log.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import type { Gap } from '#core/model/gap.ts';
 import type { Listing } from '#core/model/observed.ts';
+import type { Period } from '#core/model/period.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
 import type { Json, JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
@@ -226,13 +226,13 @@ export type LeaseReleaseResult = { readonly ok: true } | { readonly ok: false; r
 /** A held lease, which allows the process to write. */
 export interface AcquiredLease {
   readonly recorded: LastCompletedTick;
-  readonly gaps?: readonly Gap[];
+  readonly gaps?: readonly Period[];
   /** True once another process may hold the lease. The caller must stop writing. */
   readonly isLost: () => boolean;
   /** Catches up on a renewal that a long computation has delayed. Check `isLost` afterwards. */
   readonly renewIfDue: () => Promise<void>;
   /** Releases the lease and records the completion time and the gaps, if given. Does nothing if the lease was lost. */
-  readonly release: (completed: Instant | undefined, gaps?: readonly Gap[]) => Promise<LeaseReleaseResult>;
+  readonly release: (completed: Instant | undefined, gaps?: readonly Period[]) => Promise<LeaseReleaseResult>;
 }
 
 export type LeaseAcquireResult =

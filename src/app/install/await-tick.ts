@@ -1,7 +1,7 @@
+import { type CauseReporter, causeReporter } from '#app/cause-reporter.ts';
 import { objectsIn } from '#app/load/list.ts';
 import type { OpenedStore, Ports } from '#app/ports.ts';
 import { listWarnings } from '#app/query/read-health.ts';
-import { notice } from '#app/result.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { itemsAt, textAt } from '#core/object/value-at.ts';
@@ -9,7 +9,7 @@ import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { statusMessage } from '#health/status/causes.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';
-import { causeText, eventText, jobCause, normalizedCause } from '#kubernetes/pods/pod-cause.ts';
+import { causeText, eventText, jobCause } from '#kubernetes/pods/pod-cause.ts';
 import { RELEASE } from './helm.ts';
 import { readRejection } from './rejected-tick.ts';
 
@@ -88,15 +88,10 @@ function newTickReader(store: OpenedStore): () => Promise<readonly Tick[]> {
   };
 }
 
-/** Returns a function that announces each cause once. */
-function causeReporter({ announce }: Ports): (tick: Tick) => void {
-  const reported = new Set<string>();
-  return ({ job, cause, isEarlier }) => {
-    if (cause === null || isEarlier || reported.has(normalizedCause(cause))) return;
-    reported.add(normalizedCause(cause));
-    const subject = job === null ? '' : `Job ${RELEASE}/${job}: `;
-    announce?.(notice(`${subject}${cause}; waiting for the next tick`, 'warning'));
-  };
+function reportCause(report: CauseReporter, { job, cause, isEarlier }: Tick): void {
+  if (cause === null || isEarlier) return;
+  const subject = job === null ? '' : `Job ${RELEASE}/${job}: `;
+  report(cause, `${subject}${cause}; waiting for the next tick`);
 }
 
 /** Prefers a success, and then an earlier failure to a tick that has only just started. */
@@ -117,7 +112,7 @@ export async function awaitTick(store: OpenedStore, ports: Ports, seconds: numbe
   while (performance.now() < end && !ports.isStopped()) {
     latest = mostRelevant(await readTicks()) ?? latest;
     if (latest?.result === 'succeeded' || latest?.isPermanentFailure) break;
-    if (latest) report(latest);
+    if (latest) reportCause(report, latest);
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
   return { result: latest?.result ?? 'pending', job: latest?.job ?? null, cause: latest?.cause ?? null };

@@ -1,5 +1,6 @@
 /** Builds commands for the user to paste. They name the cluster as the user has. */
 
+import { clusterFlagsOf } from '#app/cluster-flags.ts';
 import { shellQuote } from '#core/text/shell-quote.ts';
 
 export interface ClusterChoice {
@@ -7,12 +8,11 @@ export interface ClusterChoice {
   readonly context: string | undefined;
 }
 
-export function clusterArguments({ kubeconfig, context }: ClusterChoice, program: string): readonly string[] {
-  const contextFlag = program === 'helm' ? '--kube-context' : '--context';
-  return [
-    ...(kubeconfig === undefined ? [] : ['--kubeconfig', kubeconfig]),
-    ...(context === undefined ? [] : [contextFlag, context]),
-  ];
+export function clusterArguments(cluster: ClusterChoice, program: string): readonly string[] {
+  return clusterFlagsOf(cluster).flatMap(([flag, value]) => {
+    const isHelmContext = program === 'helm' && flag === '--context';
+    return [isHelmContext ? '--kube-context' : flag, value];
+  });
 }
 
 export function commandText(

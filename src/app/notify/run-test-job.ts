@@ -1,5 +1,6 @@
 /** Creates the Job of a test message, waits for its first container, and deletes the Job. */
 
+import { type CauseReporter, causeReporter } from '#app/cause-reporter.ts';
 import { objectsIn } from '#app/load/list.ts';
 import type { OpenedStore, Ports } from '#app/ports.ts';
 import { listWarnings } from '#app/query/read-health.ts';
@@ -12,7 +13,7 @@ import { spanText } from '#core/text/span-text.ts';
 import { statusMessage } from '#health/status/causes.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';
-import { jobCause, normalizedCause } from '#kubernetes/pods/pod-cause.ts';
+import { jobCause } from '#kubernetes/pods/pod-cause.ts';
 
 const POLL_MS = 1000;
 const LOG_TIMEOUT_MS = 10_000;
@@ -81,14 +82,8 @@ async function readProgress(store: OpenedStore, created: KubeObject): Promise<Pr
   return { state: 'pending', cause: cause?.text };
 }
 
-/** Returns a function that announces each cause once. */
-function causeReporter({ announce }: Ports): (cause: string | undefined) => void {
-  const reported = new Set<string>();
-  return (cause) => {
-    if (cause === undefined || reported.has(normalizedCause(cause))) return;
-    reported.add(normalizedCause(cause));
-    announce?.(notice(`the test message is delayed: ${cause}`, 'warning'));
-  };
+function reportDelay(report: CauseReporter, cause: string | undefined): void {
+  if (cause !== undefined) report(cause, `the test message is delayed: ${cause}`);
 }
 
 async function awaitOutcome(
@@ -106,7 +101,7 @@ async function awaitOutcome(
     const isLate = waitedMs >= seconds * 1000;
     if (progress.state === 'rejected' && (isLate || waitedMs >= ADMISSION_MS)) return progress;
     if (isLate) return failed(progress.cause ?? `its pod has not ended within ${spanText(seconds)}`);
-    if (progress.state === 'pending') report(progress.cause);
+    if (progress.state === 'pending') reportDelay(report, progress.cause);
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
 }

@@ -1,5 +1,6 @@
 /** `notify test` without a configuration file. The URLs of an installation's sinks exist only in the cluster. */
 
+import { clusterFlagsOf } from '#app/cluster-flags.ts';
 import { NO_CONFIG, type SinkSettings } from '#app/config/config.ts';
 import { findInstallation, findInstallationIn } from '#app/load/cluster-installation.ts';
 import type { FoundInstallation, Installation } from '#app/load/installation.ts';
@@ -19,15 +20,11 @@ export interface TestTarget {
   readonly names: readonly string[];
 }
 
-const CLUSTER_FLAGS = ['kubeconfig', 'context', 'cluster', 'user', 'as'] as const;
 const LOCAL_TEST = 'to test the sinks of a file from this machine, pass `config`';
 
 /** Builds the command that runs this test, for the user to paste. */
 export function testCommand({ cluster, namespace, names }: TestTarget): string {
-  const ofCluster = CLUSTER_FLAGS.flatMap((flag) => {
-    const value = cluster[flag];
-    return typeof value === 'string' ? shell`--${flag} ${value}` : [];
-  });
+  const ofCluster = clusterFlagsOf(cluster).map(([flag, value]) => shell`${flag} ${value}`);
   const ofNamespace = namespace === undefined ? [] : [shell`-n ${namespace}`];
   const ofSinks = names.map((name) => shell`--sink ${name}`);
   return ['minutehand notify test --in-cluster', ...ofSinks, ...ofNamespace, ...ofCluster].join(' ');

@@ -16,20 +16,20 @@ import type { KubeObject } from '#core/object/object.ts';
 import { forbidsHandover, forbidsJobsIn } from '#health/next-run/scheduler.ts';
 import type { Evaluation } from './tick.ts';
 
-/** Whether a sink hears that the schedule does not start, or the user has chosen not to hear of it. */
-function needsNoAlarm(schedule: KubeObject, { config, now }: Evaluation): boolean {
-  return (
-    isMuted(schedule.metadata, now) || audienceTest(config.notifications)(toRoutable(schedule)) !== 'none'
-  );
+/** Returns a test for whether a sink hears that a schedule does not start, or the user has chosen not to hear of it. */
+function needsNoAlarmTest({ config, now }: Evaluation): (schedule: KubeObject) => boolean {
+  const audienceOf = lazy(() => audienceTest(config.notifications));
+  return (schedule) => isMuted(schedule.metadata, now) || audienceOf()(toRoutable(schedule)) !== 'none';
 }
 
 /** @param hasHealth without it and a sink, a failed tick is the only alarm for a schedule that does not start */
 export function withheldWrites(evaluation: Evaluation, hasHealth: boolean): ApplyOptions['isWithheld'] {
   const readScheduler = lazy(() => readOwnScheduler(evaluation));
+  const needsNoAlarm = needsNoAlarmTest(evaluation);
   return async (owner, applied) => {
     if (!isOnlyRejected(applied, isOwnFault)) return false;
     const entry = evaluation.tick.reconciliation.entries.get(keyId(owner));
-    if (entry !== undefined && !(hasHealth && needsNoAlarm(entry.schedule.object, evaluation))) return false;
+    if (entry !== undefined && !(hasHealth && needsNoAlarm(entry.schedule.object))) return false;
     const scheduler = await readScheduler();
     if (entry?.decision && forbidsHandover({ kind: entry.kind, object: entry.schedule.object }, scheduler))
       return true;

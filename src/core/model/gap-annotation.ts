@@ -3,10 +3,10 @@
 import { GAPS_ANNOTATION } from '#core/object/annotations.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant, parseInstant } from '#core/time/instant.ts';
-import type { Gap } from './gap.ts';
+import type { Period } from './period.ts';
 
 /** Leaves out the entries that are not valid. */
-export function gapsIn({ metadata }: KubeObject): readonly Gap[] {
+export function gapsIn({ metadata }: KubeObject): readonly Period[] {
   const intervals = metadata.annotations?.[GAPS_ANNOTATION]?.split(' ') ?? [];
   return intervals.flatMap((interval) => {
     const [from, to] = interval.split('/').map((time) => parseInstant(time));
@@ -15,7 +15,7 @@ export function gapsIn({ metadata }: KubeObject): readonly Gap[] {
 }
 
 /** A Lease that has never had a gap gets no annotation. */
-export function gapAnnotations(lease: KubeObject, gaps: readonly Gap[]): Record<string, string> {
+export function gapAnnotations(lease: KubeObject, gaps: readonly Period[]): Record<string, string> {
   const text = gaps.map(({ from, to }) => `${formatInstant(from)}/${formatInstant(to)}`).join(' ');
   const stored = lease.metadata.annotations?.[GAPS_ANNOTATION] ?? '';
   return text === stored ? {} : { [GAPS_ANNOTATION]: text };

@@ -1,13 +1,11 @@
-/** Long gaps in the ticks, and which of them are the routine stops of a cluster that sleeps at night or at weekends. */
+/**
+ * A gap is a period without a completed tick. These rules keep the long gaps, and find the routine stops of a cluster
+ * that sleeps at night or at weekends.
+ */
 
 import type { Instant } from '#core/time/instant.ts';
 import { DAY, HOUR } from '#core/time/units.ts';
-
-/** The minutes from `from` up to, but not including, `to` had no completed tick. */
-export interface Gap {
-  readonly from: Instant;
-  readonly to: Instant;
-}
+import { type Period, secondsOf } from './period.ts';
 
 /** A weekend's stop repeats after seven days. */
 const REPEAT_SECONDS = 8 * DAY;
@@ -16,19 +14,15 @@ const SAME_TIME_SECONDS = 2 * HOUR;
 const KEEP_SECONDS = 2 * REPEAT_SECONDS;
 const MAX_GAPS = 100;
 
-export function secondsOf({ from, to }: Gap): number {
-  return to - from;
-}
-
 /** Adds the gap that this tick ends if it is long, and drops those that are old or in the future. Oldest first. */
-export function withLatestGap(stored: readonly Gap[], latest: Gap | undefined, now: Instant): Gap[] {
+export function withLatestGap(stored: readonly Period[], latest: Period | undefined, now: Instant): Period[] {
   const kept = stored.filter(({ to }) => to <= now && now - to <= KEEP_SECONDS);
   if (latest === undefined || secondsOf(latest) < HOUR) return kept;
   return [...kept, latest].slice(-MAX_GAPS);
 }
 
 /** Whether `other` ended at about the same time of day, and was at least half as long. */
-function resembles(other: Gap, gap: Gap): boolean {
+function resembles(other: Period, gap: Period): boolean {
   const distance = Math.abs(other.to - gap.to);
   const days = Math.round(distance / DAY);
   const isSameTime = Math.abs(distance - days * DAY) <= SAME_TIME_SECONDS;
@@ -36,7 +30,7 @@ function resembles(other: Gap, gap: Gap): boolean {
 }
 
 /** Whether the gap repeats an earlier one. */
-export function isRepetition(gap: Gap, all: readonly Gap[]): boolean {
+export function isRepetition(gap: Period, all: readonly Period[]): boolean {
   return all.some((other) => other.to < gap.to && resembles(other, gap));
 }
 
@@ -44,15 +38,15 @@ export function isRepetition(gap: Gap, all: readonly Gap[]): boolean {
  * In hindsight, the first stop of a series is routine too. One later gap can be chance, unless it came exactly a week
  * later.
  */
-export function isRoutine(gap: Gap, all: readonly Gap[]): boolean {
+export function isRoutine(gap: Period, all: readonly Period[]): boolean {
   const repetitions = all.filter((other) => other.to > gap.to && resembles(other, gap));
   const isWeekly = repetitions.some(({ to }) => Math.round((to - gap.to) / DAY) === 7);
   return isRepetition(gap, all) || repetitions.length >= 2 || isWeekly;
 }
 
 /** Joins the gaps that overlap, such as those of several shards. Oldest first. */
-export function joinGaps(gaps: readonly Gap[]): readonly Gap[] {
-  const joined: Gap[] = [];
+export function joinGaps(gaps: readonly Period[]): readonly Period[] {
+  const joined: Period[] = [];
   for (const gap of gaps.toSorted((a, b) => a.from - b.from)) {
     const before = joined.at(-1);
     if (before === undefined || before.to < gap.from) joined.push(gap);

@@ -1,6 +1,7 @@
 import { type Instant, instant } from '#core/time/instant.ts';
 import { MINUTE } from '#core/time/units.ts';
-import { type Gap, withLatestGap } from './gap.ts';
+import { withLatestGap } from './gap.ts';
+import type { Period } from './period.ts';
 
 /** A range of minutes, identified by their start times. */
 export interface MinuteRange {
@@ -19,7 +20,7 @@ export interface Lag {
   /** Above 0 if the clock is earlier than `lastCompleted`. */
   readonly secondsBack: number;
   /** The recent long gaps, including one that this tick ends. Oldest first. */
-  readonly gaps?: readonly Gap[];
+  readonly gaps?: readonly Period[];
 }
 
 /**
@@ -38,7 +39,7 @@ export function lagOf(lastCompleted: Instant | undefined, now: Instant): Lag {
 }
 
 /** @param stored the long gaps that earlier ticks have recorded */
-export function withGaps(lag: Lag, stored: readonly Gap[], now: Instant): Lag {
+export function withGaps(lag: Lag, stored: readonly Period[], now: Instant): Lag {
   const latest = lag.missed && { from: lag.missed.first, to: instant(lag.missed.last + MINUTE) };
   return { ...lag, gaps: withLatestGap(stored, latest, now) };
 }

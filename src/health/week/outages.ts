@@ -1,11 +1,10 @@
 /** Groups the incidents that many schedules had together. */
 
-import type { Gap } from '#core/model/gap.ts';
+import type { Period } from '#core/model/period.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { HOUR } from '#core/time/units.ts';
 import { normalizedCause } from '#kubernetes/pods/pod-cause.ts';
 import { hasLostSlots, type Incident } from './incidents.ts';
-import type { Period } from './period.ts';
 import type { ScheduleWeek } from './schedule-week.ts';
 
 export interface ScheduleIncident extends Incident {
@@ -72,7 +71,7 @@ function outageIn({ from, to }: Period, candidates: readonly ScheduleIncident[])
 }
 
 /** A run can fail for its own reasons while no tick watches, so a gap explains only lost slots and stuck runs. */
-function outageOfGap(gap: Gap, candidates: readonly ScheduleIncident[]): Outage {
+function outageOfGap(gap: Period, candidates: readonly ScheduleIncident[]): Outage {
   const incidents = candidates.filter(
     (one) => hasLostSlots(one) && isWithin(one, gap.from - HOUR, gap.to + HOUR),
   );
@@ -82,7 +81,7 @@ function outageOfGap(gap: Gap, candidates: readonly ScheduleIncident[]): Outage 
 /** Returns the outages, with the gaps first, and the incidents that belong to none. */
 export function groupIncidents(
   schedules: readonly ScheduleWeek[],
-  gaps: readonly Gap[],
+  gaps: readonly Period[],
 ): { readonly outages: readonly Outage[]; readonly others: readonly ScheduleIncident[] } {
   const others = new Set(
     schedules.flatMap((schedule) => schedule.incidents.map((one) => ({ ...one, schedule }))),

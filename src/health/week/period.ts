@@ -1,23 +1,14 @@
+import type { Period } from '#core/model/period.ts';
 import { countBetween, firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { DAY } from '#core/time/units.ts';
 import type { SlotRecord } from '#health/history/records.ts';
 
-/** From `from` up to, but not including, `to`. */
-export interface Period {
-  readonly from: Instant;
-  readonly to: Instant;
-}
-
 /** The last seven whole UTC days. */
 export function weekBefore(now: Instant): Period {
   const to = Math.floor(now / DAY) * DAY;
   return { from: instant(to - 7 * DAY), to: instant(to) };
-}
-
-export function sharedSeconds(a: Period, b: Period): number {
-  return Math.max(0, Math.min(a.to, b.to) - Math.max(a.from, b.from));
 }
 
 export function slotsIn(timing: Timing, from: number, to: number, limit?: number): number {

@@ -1,12 +1,13 @@
 /** Excludes the slots in a cluster's routine stops from a schedule's problems. */
 
+import { type Period, sharedSeconds } from '#core/model/period.ts';
 import { firstAfter } from '#core/slot/search.ts';
 import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { SlotRecord } from '#health/history/records.ts';
 import { IN_ROUTINE_STOP, reasonOf, wasStuck } from '#health/history/stored-causes.ts';
 import { isFarOverdue } from '#health/history/stuck-runs.ts';
-import { type Period, partWithin, sharedSeconds } from './period.ts';
+import { partWithin } from './period.ts';
 
 /** Nodes leave and return some minutes apart from the last and the first tick. */
 const MARGIN_SECONDS = 900;

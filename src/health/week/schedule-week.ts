@@ -3,12 +3,13 @@
 import { createdAt } from '#core/decide/stuck-run.ts';
 import { type AnyEntry, triggersOf } from '#core/forecast/entries.ts';
 import type { Verification } from '#core/kind/restore-evidence.ts';
+import type { Period } from '#core/model/period.ts';
 import { isMuted } from '#core/object/mute.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { isFinalFailure } from '#health/status/freeze.ts';
 import { type HealthState, isUnhealthy, type ScheduleHealth } from '#health/status/health.ts';
-import { type Period, weekBefore } from './period.ts';
+import { weekBefore } from './period.ts';
 import { type Tally, tallyWeek } from './tally.ts';
 
 export const PAUSES = ['suspended', 'frozen', 'ended'] as const;

@@ -1,12 +1,13 @@
 /** Counts one schedule's slots in a week, from its run history. */
 
+import type { Period } from '#core/model/period.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant, later } from '#core/time/instant.ts';
 import type { SeriesHistory, SlotOutcome, SlotRecord } from '#health/history/records.ts';
 import { reasonOf } from '#health/history/stored-causes.ts';
 import { normalizedCause, splitLogs } from '#kubernetes/pods/pod-cause.ts';
 import { findIncidents, type Incident, isLost, isStuckSuccess } from './incidents.ts';
-import { type Period, partWithin, slotsIn } from './period.ts';
+import { partWithin, slotsIn } from './period.ts';
 import { withRoutineStops } from './routine-stops.ts';
 
 const MAX_CAUSES = 3;

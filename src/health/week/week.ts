@@ -1,10 +1,11 @@
 /** Judges the week of the schedules that one sink gets. */
 
-import { type Gap, isRoutine } from '#core/model/gap.ts';
+import { isRoutine } from '#core/model/gap.ts';
+import { type Period, sharedSeconds } from '#core/model/period.ts';
 import { compareKeys } from '#core/object/key.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { hasHarm } from './incidents.ts';
-import { type Period, sharedSeconds, weekBefore } from './period.ts';
+import { weekBefore } from './period.ts';
 import type { ScheduleWeek } from './schedule-week.ts';
 import { noCounts, type WeekCounts } from './tally.ts';
 
@@ -14,11 +15,11 @@ const MAX_TICK_AGE = 15 * 60;
 /** The gaps in the ticks that reach into the week, oldest first. */
 export interface WeekGaps {
   /** The routine ones. */
-  readonly stops: readonly Gap[];
-  readonly gaps: readonly Gap[];
+  readonly stops: readonly Period[];
+  readonly gaps: readonly Period[];
 }
 
-export function gapsOfWeek(all: readonly Gap[], now: Instant): WeekGaps {
+export function gapsOfWeek(all: readonly Period[], now: Instant): WeekGaps {
   const week = weekBefore(now);
   const ofWeek = all.filter((gap) => sharedSeconds(gap, week) > 0);
   const { stops = [], gaps = [] } = Object.groupBy(ofWeek, (gap) => (isRoutine(gap, all) ? 'stops' : 'gaps'));

@@ -1,4 +1,4 @@
-import type { Gap } from '#core/model/gap.ts';
+import type { Period } from '#core/model/period.ts';
 import { grouped } from '#core/text/plural.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { AlertEvent } from '#health/notify/event.ts';
@@ -104,7 +104,7 @@ function chatDocument(event: AlertEvent, quote: Quote): EventDocument {
   return sizeOf(quote(texts.join(''))) <= ENTRY_TEXT_BYTES ? whole : eventDocument(event);
 }
 
-function gapLines(gaps: readonly Gap[], quote: Quote): readonly string[] {
+function gapLines(gaps: readonly Period[], quote: Quote): readonly string[] {
   if (gaps.length === 0) return [];
   const periods = gaps.map(({ from, to }) => `from ${formatInstant(from)} to ${formatInstant(to)}`);
   return [

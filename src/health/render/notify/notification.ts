@@ -1,4 +1,4 @@
-import { secondsOf } from '#core/model/gap.ts';
+import { totalSeconds } from '#core/model/period.ts';
 import type { PushRequest } from '#core/model/push.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { grouped, plural } from '#core/text/plural.ts';
@@ -111,7 +111,7 @@ export function summaryOf({ events, untracked, gaps = [], cluster, isTest, repor
     .map(
       ([number, words], index) => `${index === 0 ? plural(number, 'schedule') : grouped(number)} ${words}`,
     );
-  const unwatched = gaps.reduce((sum, gap) => sum + secondsOf(gap), 0);
+  const unwatched = totalSeconds(gaps);
   if (unwatched > 0) parts.unshift(`nothing was watched for ${spanText(unwatched)}`);
   const text = isTest ? 'test message' : parts.join(', ') || 'all unhealthy schedules are tracked again';
   return `Minutehand${cluster === undefined ? '' : ` (${cluster})`}: ${report?.headline ?? text}`;

@@ -1,6 +1,6 @@
 /** Renders the problems of a week: what is broken now, outages, lost slots, and the failures that have ended. */
 
-import { secondsOf } from '#core/model/gap.ts';
+import { secondsOf } from '#core/model/period.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { isBareExit } from '#health/render/notify/entries.ts';

@@ -1,6 +1,6 @@
 /** Renders the weekly summary. */
 
-import { secondsOf } from '#core/model/gap.ts';
+import { secondsOf, totalSeconds } from '#core/model/period.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
@@ -177,7 +177,7 @@ function problemsText({ schedules }: Week): string {
 }
 
 function incompleteText(week: Week): string {
-  const seconds = week.gaps.reduce((sum, gap) => sum + secondsOf(gap), 0);
+  const seconds = totalSeconds(week.gaps);
   if (seconds > 0) return `nothing was watched for ${spanText(seconds)}`;
   const isOnlyNew = hasRecentTick(week) && week.isReadInFull && incompleteSchedules(week).length === 0;
   const start = isOnlyNew ? lateStartOf(week) : undefined;

@@ -1,0 +1,16 @@
+import { normalizedCause } from '#kubernetes/pods/pod-cause.ts';
+import type { Ports } from './ports.ts';
+import { notice } from './result.ts';
+
+export type CauseReporter = (cause: string, warning: string) => void;
+
+/** Returns a function that shows the warning for each cause only once, although a wait finds the cause in every poll. */
+export function causeReporter({ announce }: Ports): CauseReporter {
+  const reported = new Set<string>();
+  return (cause, warning) => {
+    const key = normalizedCause(cause);
+    if (reported.has(key)) return;
+    reported.add(key);
+    announce?.(notice(warning, 'warning'));
+  };
+}

@@ -1,0 +1,14 @@
+import type { ClusterOptions } from './ports.ts';
+
+const OPTIONS = ['kubeconfig', 'context', 'cluster', 'user', 'as'] as const;
+
+type ClusterSelection = Pick<ClusterOptions, (typeof OPTIONS)[number]>;
+type Flag = readonly [flag: string, value: string];
+
+/** The flags with which another command selects the cluster as the user has. */
+export function clusterFlagsOf(cluster: ClusterSelection): readonly Flag[] {
+  return OPTIONS.flatMap((option): readonly Flag[] => {
+    const value = cluster[option];
+    return typeof value === 'string' ? [[`--${option}`, value]] : [];
+  });
+}
