@@ -29,6 +29,11 @@ export interface WriteFailure {
   readonly kind: FailureKind;
   /** The caller stopped waiting for the response. */
   readonly isAbandoned?: true;
+  /**
+   * The API server has called the request forbidden. The kind `forbidden` is wider: it includes an expired token and a
+   * read-only state directory, for which a role is no fix.
+   */
+  readonly isDenied?: true;
   readonly message: string;
   readonly fix?: string;
 }
@@ -40,8 +45,16 @@ export type WriteResult =
 export type ReadResult =
   | { readonly state: 'found'; readonly object: KubeObject }
   | { readonly state: 'missing' }
-  /** `isOutage`: the server did not answer or had an error, so a later read may succeed. */
-  | { readonly state: 'failed'; readonly message: string; readonly isOutage?: true };
+  | FailedRead;
+
+export interface FailedRead {
+  readonly state: 'failed';
+  readonly message: string;
+  /** The server did not answer or had an error, so a later read may succeed. */
+  readonly isOutage?: true;
+  /** The API server has called the request forbidden. */
+  readonly isDenied?: true;
+}
 
 export type LogResult =
   | { readonly state: 'read'; readonly text: string }

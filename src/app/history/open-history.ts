@@ -34,6 +34,8 @@ export interface StoredHistory {
   readonly get: (id: string, uid: string | undefined) => ScheduleHistory | undefined;
   /** Why all or part of it is unusable. */
   readonly problem: Required<HistoryState> | undefined;
+  /** This account may not list the pages. */
+  readonly isDenied?: boolean | undefined;
 }
 
 export function pageName({ name }: LeaseName, index: number): string {
@@ -90,8 +92,9 @@ export function historyOfPages(
 export async function openHistory(store: Store, lease: LeaseName): Promise<StoredHistory> {
   const { namespace } = lease;
   const listing = await store.listLabelled({ type: LEASE, namespace, labels: HISTORY_LABELS });
-  if (listing.state !== 'read')
-    return historyOfPages(lease, [], listing.state === 'unreadable' ? listing.reason : undefined);
+  if (listing.state === 'absent') return historyOfPages(lease, [], undefined);
+  if (listing.state === 'unreadable')
+    return { ...historyOfPages(lease, [], listing.reason), isDenied: listing.fault?.denied };
   const byName = new Map(listing.objects.map(({ object }) => [object.metadata.name, object]));
   const leases = Array.from({ length: MAX_PAGES }, (_, index) => byName.get(pageName(lease, index)));
   return historyOfPages(lease, leases, incompleteReason(listing, namespace));

@@ -8,6 +8,7 @@ import { packHistory, unpackHistory } from '#health/history/encoding.ts';
 import { mergeHistories } from '#health/history/merge.ts';
 import { choosePage, fitPage, MAX_PAGES, type Page, pageText } from '#health/history/page.ts';
 import type { ScheduleHistory } from '#health/history/records.ts';
+import { writeFailureOf } from '#store/failed-read.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { Store, WriteFailure } from '#store/port.ts';
 import {
@@ -112,7 +113,7 @@ async function savePage(
     if (!failure || attempt === ATTEMPTS || !['conflict', 'exists', 'gone'].includes(failure.kind))
       return failure;
     const fresh = await store.get(LEASE, key);
-    if (fresh.state === 'failed') return { kind: 'transient', message: fresh.message };
+    if (fresh.state === 'failed') return writeFailureOf(fresh);
     current = fresh.state === 'found' ? fresh.object : undefined;
   }
 }

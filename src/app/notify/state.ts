@@ -8,6 +8,7 @@ import type { Instant } from '#core/time/instant.ts';
 import { ALERT_DELIVERY_STATES, type Alert, ENDINGS } from '#health/notify/alerts.ts';
 import type { SinkState } from '#health/notify/outbox.ts';
 import { HEALTH_STATES } from '#health/status/health.ts';
+import { writeFailureOf } from '#store/failed-read.ts';
 import type { Store, WriteFailure } from '#store/port.ts';
 
 export interface NotificationState {
@@ -163,7 +164,7 @@ export async function openState(store: Store, { namespace, name }: LeaseName): P
   const description = keyText(key);
   const read = await store.get(LEASE, key);
   if (read.state === 'failed') {
-    const failure = { kind: 'transient', message: read.message } as const;
+    const failure = writeFailureOf(read);
     return { description, state: EMPTY, isDamaged: false, save: async () => failure };
   }
   let lease = read.state === 'found' ? read.object : undefined;

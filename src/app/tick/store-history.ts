@@ -7,9 +7,13 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 
 /** Roles of earlier releases do not allow the history, so a missing permission is only a note. */
-function historyProblem(what: string, { namespace, name }: LeaseName): Diagnostic {
+function historyProblem(
+  what: string,
+  isDenied: boolean | undefined,
+  { namespace, name }: LeaseName,
+): Diagnostic {
   const code = 'HistoryUnavailable';
-  if (!/forbidden/.test(what)) return { code, severity: 'warning', what };
+  if (!isDenied) return { code, severity: 'warning', what };
   const fix = `allow this account to list Leases in ${namespace}, and to get and patch ${name}-history-0 to -31; the Helm chart does that`;
   return { code, severity: 'note', what, fix };
 }
@@ -22,14 +26,22 @@ export async function storeHistory(
   updates: HistoryUpdates,
 ): Promise<readonly Diagnostic[]> {
   const failure = history.pages && (await saveHistory(session.store, history, updates, shard));
-  const { problem } = history;
+  const { problem, lease } = history;
   // Shards would overwrite each other's copies, so the first one writes them all.
   const copies = session.config.telemetry?.tenantHistory && !shard?.index && !problem;
   const uncopied = copies && (await copyHistory(session, history, updates));
-  const problems = [
-    ...(problem ? [`${problem.message}; health is judged by the objects that exist`] : []),
-    ...(failure ? [`the run history could not be stored: ${failure.message}`] : []),
-  ].map((what) => historyProblem(what, history.lease));
-  const what = `the run history could not be copied for tenants: ${uncopied}`;
-  return uncopied ? [...problems, { code: 'HistoryUnavailable', severity: 'warning', what }] : problems;
+  const problems: Diagnostic[] = [];
+  if (problem) {
+    const what = `${problem.message}; health is judged by the objects that exist`;
+    problems.push(historyProblem(what, history.isDenied, lease));
+  }
+  if (failure) {
+    const what = `the run history could not be stored: ${failure.message}`;
+    problems.push(historyProblem(what, failure.isDenied, lease));
+  }
+  if (uncopied) {
+    const what = `the run history could not be copied for tenants: ${uncopied}`;
+    problems.push({ code: 'HistoryUnavailable', severity: 'warning', what });
+  }
+  return problems;
 }

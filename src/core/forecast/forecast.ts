@@ -134,9 +134,12 @@ export function forecastSchedules(
   });
 }
 
+/** The reason of a schedule whose next slot is after the window. */
+export const NONE_IN_WINDOW = 'none within this time';
+
 export function emptyForecastReason({ verdict }: ScheduleChanges, timing: Timing | undefined): string {
   const { code, detail, next } = effectiveVerdict(verdict);
   if (timing !== undefined && code !== 'invalid')
-    return next === undefined ? 'no further slot' : 'none within this time';
+    return next === undefined ? 'no further slot' : NONE_IN_WINDOW;
   return detail ?? (code === 'deleting' ? 'it is being deleted' : code);
 }

@@ -11,7 +11,7 @@ interface ObjectProblem extends Fault {
 }
 
 /** A value of the wrong type, by its path below `metadata`. */
-type TypeMismatch = Pick<ObjectProblem, 'path' | 'what'>;
+type TypeMismatch = Pick<ObjectProblem, 'path' | 'what'> & { readonly needsString?: boolean };
 
 type Check = (value: Json | undefined, path: FieldPath) => readonly TypeMismatch[];
 
@@ -37,7 +37,10 @@ function optional(check: Check): Check {
   return (value, path) => (value === undefined ? [] : check(value, path));
 }
 
-const text = typed((value) => typeof value === 'string', 'a string');
+const text: Check = (value, path) =>
+  typeof value === 'string'
+    ? []
+    : mismatch(value, path, 'a string').map((one) => ({ ...one, needsString: true }));
 const flag = typed((value) => typeof value === 'boolean', 'true or false');
 
 const texts: Check = (value, path) =>
@@ -180,12 +183,12 @@ export function readObject(value: JsonObject): ObjectReading {
   }
   if (isMetadata(metadata)) return { object: { ...value, apiVersion, kind, metadata } };
   const faults = metadataTypeMismatches(metadata).map(
-    ({ path, what }): ObjectProblem => ({
+    ({ path, what, needsString }): ObjectProblem => ({
       code: 'InvalidMetadata',
       path: ['metadata', ...path],
       what,
       why: 'the API server rejects the object',
-      fix: /not a string$/.test(what) ? 'put the value in quotes' : 'use a value of that type',
+      fix: needsString ? 'put the value in quotes' : 'use a value of that type',
     }),
   );
   return { faults };

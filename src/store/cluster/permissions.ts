@@ -34,6 +34,11 @@ export function roleForList({ group, plural }: ResourceType): string {
   return role ? `${role} from policies/rbac` : customRole('list', group, plural);
 }
 
+/** Whether the API server calls a request forbidden. The status does not show it: an admission policy's is 422. */
+export function isDenial(message: string): boolean {
+  return message.includes('forbidden');
+}
+
 /** Returns the fix for an RBAC denial, and undefined for a denial by a quota or an admission policy. */
 export function permissionFix(message: string): string | undefined {
   if (message.includes(OWNER_DENIAL))

@@ -360,7 +360,11 @@ describe('a history that cannot be used', () => {
       'forbidden',
       'unreadable',
       (cluster: Cluster) =>
-        cluster.store.setListing(LEASE, { state: 'unreadable', reason: 'leases is forbidden' }),
+        cluster.store.setListing(LEASE, {
+          state: 'unreadable',
+          reason: 'leases is forbidden',
+          fault: { reason: 'leases is forbidden', denied: true },
+        }),
       'unreadable',
     ],
     [

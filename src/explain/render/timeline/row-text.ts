@@ -1,3 +1,4 @@
+import { NONE_IN_WINDOW } from '#core/forecast/forecast.ts';
 import { keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { hasZonePrefix } from '#core/slot/prefix.ts';
@@ -54,5 +55,5 @@ export function noSlotReasonText({ why = '', verdict }: TimelineRow): string {
   const escaped = escapeText(why);
   if (verdict === 'invalid') return why === 'invalid' ? 'invalid' : `invalid: ${escaped}`;
   if (verdict === 'unreadable') return why === 'unreadable' ? 'unreadable' : `unreadable: ${escaped}`;
-  return why === 'none within this time' ? 'no slot in this window' : escaped;
+  return why === NONE_IN_WINDOW ? 'no slot in this window' : escaped;
 }

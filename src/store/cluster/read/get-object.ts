@@ -6,6 +6,7 @@ import { NOT_AN_OBJECT, readObject } from '#store/cluster/http/read-object.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { discoverKind } from '#store/cluster/http/served-kind.ts';
 import type { Session } from '#store/cluster/http/session.ts';
+import { isDenial } from '#store/cluster/permissions.ts';
 import type { ReadResult } from '#store/port.ts';
 
 export async function getObject(
@@ -16,8 +17,11 @@ export async function getObject(
   const answer = await client.send({ method: 'GET', path: resourcePath(type, { namespace, name }) });
   if (answer.state === 'failed' || (answer.state === 'refused' && isTransientStatus(answer.status)))
     return { state: 'failed', message: answer.message, isOutage: true };
-  if (answer.state === 'refused')
-    return answer.status === 404 ? { state: 'missing' } : { state: 'failed', message: answer.message };
+  if (answer.state === 'refused') {
+    const { status, message } = answer;
+    if (status === 404) return { state: 'missing' };
+    return { state: 'failed', message, ...(isDenial(message) && { isDenied: true }) };
+  }
   const object = readObject(answer.body, type);
   if (object === undefined) return { state: 'failed', message: NOT_AN_OBJECT };
   return { state: 'found', object };

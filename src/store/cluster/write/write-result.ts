@@ -2,7 +2,7 @@ import type { ResourceType } from '#core/object/resource.ts';
 import { isTransientStatus } from '#store/cluster/http/api-response.ts';
 import type { Rejection, RetriedResponse } from '#store/cluster/http/client.ts';
 import { NOT_AN_OBJECT, readObject } from '#store/cluster/http/read-object.ts';
-import { permissionFix } from '#store/cluster/permissions.ts';
+import { isDenial, permissionFix } from '#store/cluster/permissions.ts';
 import type { FailureKind, WriteFailure, WriteResult } from '#store/port.ts';
 
 function conflictOf({ reason, causes, message }: Extract<Rejection, { state: 'refused' }>): WriteFailure {
@@ -12,8 +12,7 @@ function conflictOf({ reason, causes, message }: Extract<Rejection, { state: 're
   return { kind: 'fieldConflict', message: `${owned.field}: ${owned.message}` };
 }
 
-/** Classifies an error response. */
-function toWriteFailure(answer: Rejection): WriteFailure {
+function classify(answer: Rejection): WriteFailure {
   if (answer.state === 'failed') return { kind: 'transient', message: answer.message };
   const { status, causes, message } = answer;
   const fix = permissionFix(message);
@@ -36,6 +35,11 @@ function toWriteFailure(answer: Rejection): WriteFailure {
     default:
       return { kind: isTransientStatus(status) ? 'transient' : 'invalid', message };
   }
+}
+
+function toWriteFailure(answer: Rejection): WriteFailure {
+  const failure = classify(answer);
+  return isDenial(answer.message) ? { ...failure, isDenied: true } : failure;
 }
 
 /** A failed JSON Patch `test` is a 422 without causes. Some webhook denials look the same and are excluded. */
