@@ -27,10 +27,10 @@ function withCalendar(annotations: Record<string, string>): MemberSketch[] {
 const ROLLUP: MemberSketch = { name: 'rollup', cron: '0 * * * *', group: '', last: '12:00' };
 const BACKFILL = 'backfill cronjob/rollup -n shop --from 2027-03-02T01:00:00Z --to 2027-03-02T04:00:00Z';
 
-function withFollower(first: Partial<MemberSketch>): MemberSketch[] {
+function withFollower(predecessor: Partial<MemberSketch>): MemberSketch[] {
   const after = first.plan ? 'plan/orders' : 'orders';
   return [
-    { name: 'orders', cron: '0 3 * * *', group: '', ...first },
+    { name: 'orders', cron: '0 3 * * *', group: '', ...predecessor },
     { name: 'cleanup', cron: '10 3 * * *', group: '', annotations: { after } },
   ];
 }

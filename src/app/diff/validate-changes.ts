@@ -169,7 +169,7 @@ function unchangedFollowers(
 ): ReadonlySet<string> {
   const changed = new Set(touched.map(({ source }) => idOf(source)));
   const followsChange = ({ object }: SourcedObject): boolean =>
-    predecessorsOf([object], tick).some((first) => changed.has(idOf(first)));
+    predecessorsOf([object], tick).some((predecessor) => changed.has(idOf(predecessor)));
   const ids = head.sources.filter(followsChange).map(idOf);
   return new Set(ids.filter((id) => !changed.has(id)));
 }

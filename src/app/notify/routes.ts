@@ -56,10 +56,10 @@ export function toRoutable(schedule: KubeObject): Routable {
 /** Returns a test for whether a sink of a follower also gets the alerts of its predecessor. A follower without a sink passes. */
 export function sharedSinkTest(
   notifications: Notifications,
-): (follower: KubeObject, first: KubeObject) => boolean {
+): (follower: KubeObject, predecessor: KubeObject) => boolean {
   const routes = lazy(() => routesOf(notifications));
-  return (follower, first) => {
+  return (follower, predecessor) => {
     const own = routes().filter((route) => route(toRoutable(follower)));
-    return own.length === 0 || own.some((route) => route(toRoutable(first)));
+    return own.length === 0 || own.some((route) => route(toRoutable(predecessor)));
   };
 }

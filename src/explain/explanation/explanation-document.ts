@@ -98,7 +98,7 @@ function toPastSlot({ runs, absence, record, ...slot }: PreviousSlot) {
   });
 }
 
-function toFirst({ kind, name, slot, needed, problem }: PredecessorExplanation) {
+function toPredecessor({ kind, name, slot, needed, problem }: PredecessorExplanation) {
   return {
     kind,
     name,
@@ -126,7 +126,7 @@ export function toExplanationDocument(explanation: Explanation) {
     rules: {
       ...rules,
       deadlineSeconds: rules.deadlineSeconds ?? null,
-      ...(after && { after: toFirst(after) }),
+      ...(after && { after: toPredecessor(after) }),
     },
     retention: explanation.retention.map(toRetention),
     anchor: { at: formatInstant(anchor.at), from: anchor.from },

@@ -106,7 +106,7 @@ export interface ScheduleDiff {
   readonly later?: LaterChange | undefined;
   readonly follower?: FollowerStarts | undefined;
   readonly concurrencyGroup?: GroupChange | undefined;
-  readonly first?: PredecessorChange | undefined;
+  readonly predecessor?: PredecessorChange | undefined;
   readonly handover?: HandoverChange | undefined;
   /** Set if one side could not be evaluated. No effects are reported then. */
   readonly unknown: 'unreadable' | 'unselected' | undefined;

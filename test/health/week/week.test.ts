@@ -67,7 +67,7 @@ describe('the counts of a week', () => {
       { manual: 2, manualFailed: 1 },
     ],
     [
-      'a follower behind a failed first',
+      'a follower behind a failed predecessor',
       DAILY,
       [record('skipped', 9, { cause: 'CronJob dump had not succeeded' })],
       { skipped: 1, lost: 1 },

@@ -88,7 +88,7 @@ function toSchedule({
       after: later.after,
     },
     concurrencyGroup: group && { ...group, members: group.members.map(toKeyDocument) },
-    first: one.first,
+    first: one.predecessor,
     handover: one.handover,
     merge: toMerge(one.merge),
     clockChanges: one.clockChanges.map(({ at, ...rest }) =>

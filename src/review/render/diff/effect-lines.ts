@@ -245,9 +245,9 @@ function groupLines({ concurrencyGroup }: ScheduleDiff): readonly EffectLine[] {
   return [{ label: 'turns', text: `${listed([...left, ...joined])} (${others})` }];
 }
 
-function firstLines({ first }: ScheduleDiff): readonly EffectLine[] {
-  if (first === undefined) return [];
-  const { before, after } = first;
+function predecessorLines({ predecessor }: ScheduleDiff): readonly EffectLine[] {
+  if (predecessor === undefined) return [];
+  const { before, after } = predecessor;
   const ended = before === undefined ? [] : [`no longer waits for ${before.kind} ${before.name}`];
   const begun = after === undefined ? [] : [`waits for a success of ${after.kind} ${after.name}`];
   return [{ label: 'after', text: listed([...ended, ...begun]) }];
@@ -378,7 +378,7 @@ export function effectLines(one: ScheduleDiff): readonly EffectLine[] {
     ...firingLines(one),
     ...laterLines(one),
     ...groupLines(one),
-    ...firstLines(one),
+    ...predecessorLines(one),
     ...followerLines(one),
     ...clockLines(one),
     ...(one.acknowledged.length === 0
