@@ -9,4 +9,4 @@ export const YEAR = 365 * DAY;
 export const LEAP_YEAR = 366 * DAY;
 
 /** The time from one tick to the next. */
-export const TICK_SECONDS = MINUTE;
+export const TICK_SECONDS = 60;
