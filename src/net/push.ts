@@ -142,7 +142,7 @@ function spellings(text: string): readonly string[] {
 }
 
 /** Redacts request data that a response echoes: header values and the URL's credentials, path and query. */
-export function redact(answer: string, { headers, url }: PushRequest): string {
+function redact(answer: string, { headers, url }: PushRequest): string {
   const texts = [...headerTexts(headers), ...urlTexts(new URL(url))].flatMap(spellings);
   return withoutKnownSecrets(answer, texts);
 }

@@ -39,8 +39,7 @@ export interface WriteFailure {
 }
 
 export type WriteResult =
-  | { readonly ok: true; readonly object: KubeObject }
-  | { readonly ok: false; readonly failure: WriteFailure };
+  { readonly ok: true; readonly object: KubeObject } | { readonly ok: false; readonly failure: WriteFailure };
 
 export type ReadResult =
   | { readonly state: 'found'; readonly object: KubeObject }

@@ -29,8 +29,7 @@ import type { SideSource } from './side.ts';
 
 /** Where the status and runs of the schedules come from. */
 export type StatusSource =
-  | Exclude<StoreRef, DirectoryStoreRef>
-  | { readonly kind: 'state'; readonly state: string };
+  Exclude<StoreRef, DirectoryStoreRef> | { readonly kind: 'state'; readonly state: string };
 
 export type DiffOptions = ValidateOptions &
   Optional<{

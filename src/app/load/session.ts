@@ -44,9 +44,7 @@ export interface ClusterStoreRef extends ClusterOptions {
 
 /** Names a store. Each use case opens and closes the store itself. A capture is read-only. */
 export type StoreRef =
-  | DirectoryStoreRef
-  | ClusterStoreRef
-  | { readonly kind: 'capture'; readonly file: string };
+  DirectoryStoreRef | ClusterStoreRef | { readonly kind: 'capture'; readonly file: string };
 
 /** One command or library call. */
 export interface Call<Options = WriteOptions, Host = Ports> {

@@ -31,14 +31,7 @@ export interface PredecessorRuns {
  * `unconfirmed` means that the status has a later success, which may be that of a run that does not count.
  */
 export type NeededState =
-  | 'succeeded'
-  | 'due'
-  | 'running'
-  | 'failed'
-  | 'suspended'
-  | 'excluded'
-  | 'skipped'
-  | 'unconfirmed';
+  'succeeded' | 'due' | 'running' | 'failed' | 'suspended' | 'excluded' | 'skipped' | 'unconfirmed';
 
 /** Why a follower's slot cannot start now. */
 export interface PredecessorHold extends BlockedTarget {

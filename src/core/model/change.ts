@@ -119,9 +119,4 @@ export interface OrderRelease extends Write<'release', OrderReleaseReason> {
 }
 
 export type OrderChange =
-  | OrderCreate
-  | OrderApply
-  | OrderRelease
-  | OrderDelete
-  | AnnotateChange
-  | EventChange;
+  OrderCreate | OrderApply | OrderRelease | OrderDelete | AnnotateChange | EventChange;

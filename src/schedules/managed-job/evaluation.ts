@@ -34,13 +34,7 @@ export type JobStep =
  * unsupported completionMode.
  */
 export type EvaluationState =
-  | 'skipped'
-  | 'invalid'
-  | 'unknownMode'
-  | 'finished'
-  | 'suspended'
-  | 'ending'
-  | 'active';
+  'skipped' | 'invalid' | 'unknownMode' | 'finished' | 'suspended' | 'ending' | 'active';
 
 /** The time until the next action, unless a pod changes first. */
 export interface Requeue {

@@ -9,9 +9,7 @@ export interface ScalarProblem extends Fault {
 }
 
 export type ScalarParseResult =
-  | PlainScalarValue
-  | { readonly type: 'text'; readonly value: string }
-  | ScalarProblem;
+  PlainScalarValue | { readonly type: 'text'; readonly value: string } | ScalarProblem;
 
 /** A scalar after the parser undid quotes and folding. */
 export interface RawScalar {

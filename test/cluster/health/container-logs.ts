@@ -15,9 +15,7 @@ export const STAMP = '2027-03-02T03:00:05.000000000Z ';
 
 /** The text of a log, a kubelet that accepts the request and never answers, or one that a test controls. */
 export type Log =
-  | string
-  | { readonly hangs: true }
-  | ((response: ServerResponse, query: URLSearchParams) => void);
+  string | { readonly hangs: true } | ((response: ServerResponse, query: URLSearchParams) => void);
 
 interface ContainerName {
   readonly namespace: string;

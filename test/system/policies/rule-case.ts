@@ -25,10 +25,7 @@ export const PLAIN_ACCOUNT = 'plain:minutehand-reconcile';
 
 /** A ServiceAccount, by default in the cases' namespace. Requests without one are sent as the administrator. */
 export type Account =
-  | 'minutehand-job-driver'
-  | 'minutehand-plan'
-  | 'minutehand-reconcile'
-  | typeof PLAIN_ACCOUNT;
+  'minutehand-job-driver' | 'minutehand-plan' | 'minutehand-reconcile' | typeof PLAIN_ACCOUNT;
 
 export function usernameOf(account: Account): string {
   return `system:serviceaccount:${account.includes(':') ? '' : `${NAMESPACE}:`}${account}`;

@@ -54,7 +54,7 @@ function cells(row: TimelineRow): string {
     .join('');
 }
 
-export function calendarTable({ rows, days, zone, now }: Timeline): string {
+function calendarTable({ rows, days, zone, now }: Timeline): string {
   const today = days.find(({ from, end }) => now >= from && now < end)?.number ?? Number.NaN;
   const head = days.map((day) => dayHead(day, today)).join('');
   const lines = rows.map((row) => `<tr>${rowHead(row)}${cells(row)}`).join('\n');
@@ -81,7 +81,7 @@ function range(length: number): readonly number[] {
 }
 
 /** Starts per minute of the day: a row for each hour, a column for each minute. */
-export function heatMapTable({ starts, zone }: Timeline): string {
+function heatMapTable({ starts, zone }: Timeline): string {
   const head = range(60).map((minute) => `<th scope="col"><span>${twoDigits(minute)}</span></th>`);
   const lines = range(24).map((hour) => {
     const cells = range(60).map((minute) => {
@@ -102,7 +102,7 @@ ${lines.join('\n')}
 }
 
 /** The heat map's legend. */
-export function heatMapLegend({ starts }: Timeline): string {
+function heatMapLegend({ starts }: Timeline): string {
   if (starts.most === 0) return '';
   const levels = range(HEAT_MAP_LEVELS).map((index) => `<i class="h${index + 1}"></i>`);
   return `<p class="scale" aria-hidden="true">1 ${levels.join('')} ${starts.most}</p>`;
@@ -116,7 +116,7 @@ function peakRow(peak: StartPeak, timeline: Timeline): string {
   );
 }
 
-export function busiestMinutesTable(timeline: Timeline): string {
+function busiestMinutesTable(timeline: Timeline): string {
   const { peaks } = timeline.starts;
   if (peaks.length === 0) return '';
   return `<table id="peaks">

@@ -44,7 +44,7 @@ function titleOf(piece: TimelineMark, row: TimelineRow): string {
 }
 
 /** A lettered circle, or a square for warnings and a diamond for errors. */
-export function markShape(look: SlotStyle, x: number, y: number): string {
+function markShape(look: SlotStyle, x: number, y: number): string {
   const { id, tone, symbol } = look;
   const hollow = isHollow(look);
   const kind = hollow ? `mark hollow look-${id} tone-${tone}` : `mark tone-${tone}`;
@@ -62,7 +62,7 @@ function bar(kind: string, from: number, to: number, y: number): string {
   return `<rect class="${kind}" x="${from}" y="${y - HIGH / 2}" width="${Math.max(4, Math.round((to - from) * 10) / 10)}" height="${HIGH}" rx="3"/>`;
 }
 
-export function markSvg(piece: TimelineMark, row: TimelineRow, box: DayBox, timeline: Timeline): string {
+function markSvg(piece: TimelineMark, row: TimelineRow, box: DayBox, timeline: Timeline): string {
   const look = styleOfMark(piece);
   const { zone } = timeline;
   if (piece.shape === 'rest') return bar('range', box.x, at(box, ends(piece.until, box, timeline)), box.y);

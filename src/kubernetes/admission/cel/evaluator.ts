@@ -36,8 +36,7 @@ interface CelProgram {
 export type Scope = ReadonlyMap<string, unknown>;
 
 export type CelCompileResult =
-  | { readonly ok: true; readonly program: CelProgram }
-  | { readonly ok: false; readonly reason: string };
+  { readonly ok: true; readonly program: CelProgram } | { readonly ok: false; readonly reason: string };
 
 export interface CelEvaluator {
   /** @param names the variables that the expression may read */

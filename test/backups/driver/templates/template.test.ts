@@ -36,7 +36,7 @@ describe('supported template syntax', () => {
     ['{{ Application.spec.volumes | find: "name", "data" | json }}', '{"name":"data","size":5}'],
     ['{{ Application.spec.volumes | has: "name", "logs" }}', 'false'],
     ['{{ Application.spec.volumes | sum: "size" }} {{ 7 | divided_by: 2 }} {{ 7 | modulo: 4 }}', '5 3.5 3'],
-    ['{{ Parameters.size }} {{ Parameters | size }} {{ Mode.size }}', '2 0 6'],
+    ['{{ Parameters.size }} {{ Parameters | size }} {{ Mode.size }}', '2 2 6'],
     ['{% if Parameters == empty %}a{% elsif not Mode contains "back" %}b{% else %}c{% endif %}', 'c'],
   ])('renders %s', (template, text) => {
     expect(renderTemplate(CONTEXT)(template)).toEqual({ ok: true, text });

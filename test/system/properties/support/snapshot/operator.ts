@@ -18,14 +18,7 @@ function parked(): Json {
 
 /** The progress of a run. */
 export type Progress =
-  | 'pending'
-  | 'parked'
-  | 'running'
-  | 'succeeded'
-  | 'unchanged'
-  | 'failed'
-  | 'committed'
-  | 'odd';
+  'pending' | 'parked' | 'running' | 'succeeded' | 'unchanged' | 'failed' | 'committed' | 'odd';
 
 export function statusOf(progress: Progress, at: number): Json {
   const timing = { endTime: timeText(at) };
