@@ -42,9 +42,7 @@ export type WriteResult =
   { readonly ok: true; readonly object: KubeObject } | { readonly ok: false; readonly failure: WriteFailure };
 
 export type ReadResult =
-  | { readonly state: 'found'; readonly object: KubeObject }
-  | { readonly state: 'missing' }
-  | FailedRead;
+  { readonly state: 'found'; readonly object: KubeObject } | { readonly state: 'missing' } | FailedRead;
 
 export interface FailedRead {
   readonly state: 'failed';

@@ -1,7 +1,7 @@
 /** Writes the annotations in which ticks keep what a schedule's status has no field for. */
 
+import { isAfterResultChange } from '#core/after/result-record.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
-import { isAfterResultChange } from '#core/decide/after-result-change.ts';
 import { nextSlotChange } from '#core/decide/next-slot-change.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';

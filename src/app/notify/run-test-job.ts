@@ -9,7 +9,7 @@ import { keyOf } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { fieldAt, itemsAt, memberAt, scalarTextAt, textAt } from '#core/object/value-at.ts';
 import { JOB_NAME_LABEL } from '#core/run/phase.ts';
-import { spanText } from '#core/text/span-text.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { statusMessage } from '#health/status/causes.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';

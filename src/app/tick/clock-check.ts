@@ -2,8 +2,8 @@
 
 import type { Session } from '#app/load/session.ts';
 import { MinutehandError, notice } from '#app/result.ts';
-import { spanText } from '#core/text/span-text.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
+import { spanText } from '#core/time/span-text.ts';
 
 /** A smaller lead only starts runs slightly early, which is better than starting none. */
 const MAX_LEAD_SECONDS = 120;

@@ -13,8 +13,8 @@ import type { BackupProblem, RestoreInquiry } from '#core/kind/restore-evidence.
 import type { KubeObject } from '#core/object/object.ts';
 import { plural } from '#core/text/plural.ts';
 import { shell } from '#core/text/shell-quote.ts';
-import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { DAY } from '#core/time/units.ts';
 
 /** Reports the newest Backup if it is lost, or if nothing has seen its artifact for a day. */

@@ -16,7 +16,7 @@ import { callOf, withDefaultState } from '#cli/args/options.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import { followUp } from '#cli/output/follow-up.ts';
 import { presentResult } from '#cli/output/present.ts';
-import { spanText } from '#core/text/span-text.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 

@@ -1,7 +1,7 @@
 import type { InstallPreview } from '#app/install/install.ts';
 import type { Namespaces } from '#app/install/manifest.ts';
 import type { AlertSummary, ReleaseSummary } from '#app/install/summary.ts';
-import { spanText } from '#core/text/span-text.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 
 function listText(items: readonly string[], otherwise: string): string {

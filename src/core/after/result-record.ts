@@ -3,7 +3,9 @@
  * slot that run was for. A follower therefore records what ticks saw of the needed slot while the runs existed.
  */
 
+import type { Change, OrderChange } from '#core/model/change.ts';
 import { AFTER_RESULT_ANNOTATION } from '#core/object/annotations.ts';
+import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts';
 
@@ -40,4 +42,9 @@ export function readResult(follower: KubeObject, predecessor: KubeObject): SeenR
 export function formatResult({ slot, state, at }: SeenResult, predecessor: KubeObject): string {
   const text = `${predecessor.metadata.uid} ${formatInstant(slot)} ${state}`;
   return at === undefined ? text : `${text} ${formatInstant(at)}`;
+}
+
+/** Whether a change writes the record, and nothing else. */
+export function isAfterResultChange(change: Change | OrderChange): boolean {
+  return change.verb === 'annotate' && sameValue(Object.keys(change.annotations), [AFTER_RESULT_ANNOTATION]);
 }

@@ -4,9 +4,8 @@ import { isWatched, observeResult } from '#core/after/observe.ts';
 import type { Predecessor } from '#core/after/predecessor.ts';
 import { formatResult } from '#core/after/result-record.ts';
 import type { Decision } from '#core/kind/kind.ts';
-import { type AnnotateChange, type Change, type OrderChange, preconditionOf } from '#core/model/change.ts';
+import { type AnnotateChange, preconditionOf } from '#core/model/change.ts';
 import { AFTER_RESULT_ANNOTATION } from '#core/object/annotations.ts';
-import { sameValue } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { dueSlotsOf } from './entry-timing.ts';
@@ -57,8 +56,4 @@ export function afterResultChange(entry: Entry, now: Instant): AnnotateChange | 
     precondition: preconditionOf(object),
     annotations: { [AFTER_RESULT_ANNOTATION]: record },
   };
-}
-
-export function isAfterResultChange(change: Change | OrderChange): boolean {
-  return change.verb === 'annotate' && sameValue(Object.keys(change.annotations), [AFTER_RESULT_ANNOTATION]);
 }

@@ -6,9 +6,9 @@ import { memberAt } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import { firstAfter } from '#core/slot/search.ts';
 import { withoutLowerBound } from '#core/slot/timing.ts';
-import { spanText } from '#core/text/span-text.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { type Instant, later } from '#core/time/instant.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { HOUR } from '#core/time/units.ts';
 
 /** How long a run may be pending, terminating or past its schedule's next slot. */

@@ -1,6 +1,6 @@
 import type { KubeObject } from '#core/object/object.ts';
-import { spanText } from '#core/text/span-text.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { spanText } from '#core/time/span-text.ts';
 
 /** A finished restore test. */
 export interface Verification {

@@ -12,8 +12,8 @@ import type { KubeObject } from '#core/object/object.ts';
 import { memberAt, textMember } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import { type QueueWait, RENEW_SECONDS } from '#core/run/queue-wait.ts';
-import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { HOUR } from '#core/time/units.ts';
 import {
   excerpt,

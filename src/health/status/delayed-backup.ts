@@ -2,8 +2,8 @@
 
 import { STUCK_SECONDS, startOfRun, startOfWork } from '#core/decide/stuck-run.ts';
 import type { Run } from '#core/run/phase.ts';
-import { spanText } from '#core/text/span-text.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import { spanText } from '#core/time/span-text.ts';
 import type { ScheduleHistory } from '#health/history/records.ts';
 import { lastSuccessOf } from '#health/history/summary.ts';
 import { type Diagnosis, STATE_BY_REASON, withProblem } from './health.ts';

@@ -6,8 +6,8 @@ import { isObject } from '#core/object/canonical.ts';
 import { type ConditionDraft, conditionOf, withCondition } from '#core/object/condition.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
-import { withoutAges } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { withoutAges } from '#core/time/span-text.ts';
 import { type HealthState, isUnhealthy, type ScheduleHealth } from './health.ts';
 
 /** Flux waits for `Ready`, `Reconciling` and `Stalled`, so the type must be none of them. */

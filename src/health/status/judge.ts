@@ -1,7 +1,7 @@
 import { createdAt, startOfRun } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
-import { spanText } from '#core/text/span-text.ts';
 import { formatInstant, type Instant, instant, later, latestOf } from '#core/time/instant.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { HOUR } from '#core/time/units.ts';
 import { deletedFailure } from '#health/history/recall.ts';
 import { reasonOf } from '#health/history/stored-causes.ts';

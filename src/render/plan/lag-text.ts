@@ -1,7 +1,7 @@
 import type { Lag, MinuteRange } from '#core/model/lag.ts';
 import { plural } from '#core/text/plural.ts';
-import { spanText } from '#core/text/span-text.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 
 /** Omits the date if both times are on the same day. */

@@ -1,8 +1,8 @@
 import type { OrderState } from '#core/kind/driver.ts';
 import type { Verdict, VerdictCode } from '#core/model/verdict.ts';
 import { listed, plural } from '#core/text/plural.ts';
-import { distanceText, spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { distanceText, spanText } from '#core/time/span-text.ts';
 import type { Zone } from '#core/time/zone.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';

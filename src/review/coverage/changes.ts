@@ -1,7 +1,7 @@
 import { keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { listed } from '#core/text/plural.ts';
-import { spanText } from '#core/text/span-text.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { DAY, HOUR } from '#core/time/units.ts';
 import { type BackupSchedule, type Coverage, type CoverageRow, isCertainBackup } from './coverage.ts';
 import { describeBackups } from './judge.ts';

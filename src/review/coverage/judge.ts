@@ -1,8 +1,8 @@
 import { labelled } from '#core/mask/mask.ts';
 import { keyText } from '#core/object/key.ts';
 import { listed } from '#core/text/plural.ts';
-import { spanText } from '#core/text/span-text.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
+import { spanText } from '#core/time/span-text.ts';
 import type { BackupSettings } from './annotations.ts';
 import {
   COVERAGE_BY_REASON,

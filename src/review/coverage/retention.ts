@@ -3,7 +3,7 @@
 import type { KeepRule } from '#core/kind/backup-rules.ts';
 import type { GfsRule } from '#core/run/gfs.ts';
 import { plural } from '#core/text/plural.ts';
-import { spanText } from '#core/text/span-text.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { HOUR } from '#core/time/units.ts';
 
 type PeriodLimit = Exclude<keyof GfsRule, 'keepLatest'>;

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonObject } from '#core/object/object.ts';
 import { listed, plural } from '#core/text/plural.ts';
-import { distanceText, spanText } from '#core/text/span-text.ts';
 import { instant } from '#core/time/instant.ts';
+import { distanceText, spanText } from '#core/time/span-text.ts';
 import { openZone } from '#core/time/zone.ts';
 import { conditionLines } from '#render/plan/diff-text.ts';
 import { momentText } from '#render/text/moment-text.ts';

@@ -1,8 +1,8 @@
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import { listed, plural } from '#core/text/plural.ts';
 import { sizeText } from '#core/text/size-text.ts';
-import { distanceText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { distanceText } from '#core/time/span-text.ts';
 import type { BackupRow, PlanExplanation } from '#explain/explanation/plan-explanation.ts';
 import type { Fact } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';

@@ -3,7 +3,7 @@ import type { Verdict } from '#core/model/verdict.ts';
 import type { HistoryPool } from '#core/run/history.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
-import { distanceText, spanText } from '#core/text/span-text.ts';
+import { distanceText, spanText } from '#core/time/span-text.ts';
 import type { Explanation, PreviousSlot, RetentionExplanation } from '#explain/explanation/explanation.ts';
 import type { MissingRunReason } from '#explain/explanation/missing-run.ts';
 import { hasResult } from '#health/history/records.ts';

@@ -1,8 +1,8 @@
 import type { ForecastSlot, ScheduleForecast } from '#core/forecast/forecast.ts';
 import { compareKeys } from '#core/object/key.ts';
-import { distanceText } from '#core/text/span-text.ts';
 import { targetShortener } from '#core/text/target-name.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { distanceText } from '#core/time/span-text.ts';
 import type { Zone } from '#core/time/zone.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { localText, utcText, weekdayClockText } from '#render/text/moment-text.ts';

@@ -6,7 +6,7 @@ import { EXCEPT_ANNOTATION } from '#core/object/annotations.ts';
 import { slotDeadline } from '#core/slot/decide-slot.ts';
 import { listed } from '#core/text/plural.ts';
 import { shell } from '#core/text/shell-quote.ts';
-import { distanceText, spanText } from '#core/text/span-text.ts';
+import { distanceText, spanText } from '#core/time/span-text.ts';
 import type { Explanation } from '#explain/explanation/explanation.ts';
 import type { DueSlot } from '#health/past/due-slots.ts';
 import type { Fact } from '#render/plan/verdict-text.ts';

@@ -1,6 +1,6 @@
 import { NEEDED_STATE_TEXTS } from '#core/after/hold.ts';
 import { grouped, listed } from '#core/text/plural.ts';
-import { spanText } from '#core/text/span-text.ts';
+import { spanText } from '#core/time/span-text.ts';
 import type { Explanation, RulesExplanation, TimingExplanation } from '#explain/explanation/explanation.ts';
 import type { Fact } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';

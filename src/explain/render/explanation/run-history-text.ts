@@ -1,6 +1,6 @@
 import { listed, plural } from '#core/text/plural.ts';
-import { distanceText, spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { distanceText, spanText } from '#core/time/span-text.ts';
 import type { Explanation, LastRun, ManualRun, RunSummary } from '#explain/explanation/explanation.ts';
 import type { Fact } from '#render/plan/verdict-text.ts';
 import { listFacts } from '#render/plan/verdict-text.ts';

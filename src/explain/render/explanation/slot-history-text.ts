@@ -1,4 +1,4 @@
-import { spanText } from '#core/text/span-text.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { isAlike, joined } from '#health/history/compact.ts';
 import { allRecords } from '#health/history/history-document.ts';
 import type { HistoryState, ScheduleHistory } from '#health/history/records.ts';

@@ -1,5 +1,5 @@
 import { plural } from '#core/text/plural.ts';
-import { spanText } from '#core/text/span-text.ts';
+import { spanText } from '#core/time/span-text.ts';
 import type { ScheduleHistory, TestRecord } from '#health/history/records.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';

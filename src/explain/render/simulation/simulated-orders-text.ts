@@ -1,6 +1,6 @@
 import { grouped, plural } from '#core/text/plural.ts';
-import { spanText } from '#core/text/span-text.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { spanText } from '#core/time/span-text.ts';
 import type { PodSpan } from '#explain/simulation/orders/kept-spans.ts';
 import { type OrderSummary, orderTotals } from '#explain/simulation/orders/order-recorder.ts';
 import { escapeText } from '#render/text/escape-text.ts';

@@ -1,8 +1,8 @@
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { RunEnd } from '#core/run/lifecycle.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
-import { spanText } from '#core/text/span-text.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { spanText } from '#core/time/span-text.ts';
 import type { Zone } from '#core/time/zone.ts';
 import type { ScheduleSimulation, Simulation } from '#explain/simulation/simulate.ts';
 import type { SimulationRemarks } from '#explain/simulation/simulation-document.ts';

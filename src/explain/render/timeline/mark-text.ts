@@ -1,5 +1,5 @@
 import { listed, plural } from '#core/text/plural.ts';
-import { spanText } from '#core/text/span-text.ts';
+import { spanText } from '#core/time/span-text.ts';
 import type { SlotBand, SlotCount, SlotMark, TimelineMark } from '#explain/timeline/marks.ts';
 import type { SlotCode } from '#explain/timeline/slots.ts';
 import type { Timeline, TimelineRow } from '#explain/timeline/timeline.ts';

@@ -1,8 +1,8 @@
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import { keyId } from '#core/object/key.ts';
 import { plural } from '#core/text/plural.ts';
-import { distanceText, spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { distanceText, spanText } from '#core/time/span-text.ts';
 import { SLOT_OUTCOMES, type SlotOutcome, type SlotRecord } from '#health/history/records.ts';
 import { summarize } from '#health/history/summary.ts';
 import {

@@ -1,5 +1,5 @@
-import { spanText } from '#core/text/span-text.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { DAY } from '#core/time/units.ts';
 import type { Zone } from '#core/time/zone.ts';
 import { type CalendarDay, secondOfDay } from '#explain/timeline/days.ts';

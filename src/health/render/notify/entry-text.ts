@@ -2,8 +2,8 @@
 
 import { grouped } from '#core/text/plural.ts';
 import { shell } from '#core/text/shell-quote.ts';
-import { spanText } from '#core/text/span-text.ts';
 import { parseInstant } from '#core/time/instant.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { type AlertEndReason, FLAPPING_SECONDS } from '#health/notify/alerts.ts';
 import { isPause } from '#health/notify/pauses.ts';
 import { furtherWarnings } from '#health/status/health.ts';

@@ -1,5 +1,5 @@
 import { grouped } from '#core/text/plural.ts';
-import { spanText } from '#core/text/span-text.ts';
+import { spanText } from '#core/time/span-text.ts';
 import type { HistoryState, SlotOutcome, SlotRecord } from '#health/history/records.ts';
 import type { HistorySummary } from '#health/history/summary.ts';
 import { utcText } from '#render/text/moment-text.ts';

@@ -2,7 +2,7 @@
 
 import { secondsOf } from '#core/model/period.ts';
 import { grouped, plural } from '#core/text/plural.ts';
-import { spanText } from '#core/text/span-text.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { isBareExit } from '#health/render/notify/entries.ts';
 import type { Quote } from '#health/render/notify/entry-text.ts';
 import { hasLostSlots, totalHarm } from '#health/week/incidents.ts';

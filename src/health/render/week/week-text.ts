@@ -2,8 +2,8 @@
 
 import { secondsOf, totalSeconds } from '#core/model/period.ts';
 import { grouped, plural } from '#core/text/plural.ts';
-import { spanText } from '#core/text/span-text.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { HOUR } from '#core/time/units.ts';
 import { sizeOf } from '#health/render/notify/chat.ts';
 import type { Quote } from '#health/render/notify/entry-text.ts';

@@ -1,7 +1,7 @@
 import { keyText } from '#core/object/key.ts';
 import { plural } from '#core/text/plural.ts';
-import { distanceText, spanText } from '#core/text/span-text.ts';
 import { targetShortener } from '#core/text/target-name.ts';
+import { distanceText, spanText } from '#core/time/span-text.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { table as markdownTable } from '#render/markdown/table.ts';
 import { escapeText } from '#render/text/escape-text.ts';

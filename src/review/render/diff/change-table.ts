@@ -1,5 +1,5 @@
 import { grouped, listed, plural } from '#core/text/plural.ts';
-import { spanText } from '#core/text/span-text.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { codeSpan } from '#render/markdown/code.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { truncateCodeUnits } from '#render/markdown/inert.ts';

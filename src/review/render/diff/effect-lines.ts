@@ -7,7 +7,7 @@ import { keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { usesHash } from '#core/slot/calendar/hashed-fields.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
-import { spanText } from '#core/text/span-text.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { shortMomentText, utcText } from '#render/text/moment-text.ts';

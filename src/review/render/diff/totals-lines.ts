@@ -1,5 +1,5 @@
 import { grouped, listed, plural } from '#core/text/plural.ts';
-import { spanText } from '#core/text/span-text.ts';
+import { spanText } from '#core/time/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';

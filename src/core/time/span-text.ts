@@ -1,5 +1,5 @@
-import { DAY, HOUR, MINUTE } from '#core/time/units.ts';
-import { grouped } from './plural.ts';
+import { grouped } from '#core/text/plural.ts';
+import { DAY, HOUR, MINUTE } from './units.ts';
 
 /** Hours are omitted from durations of this many days or more. */
 const MANY_DAYS = 100;
