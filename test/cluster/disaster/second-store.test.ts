@@ -227,6 +227,11 @@ async function define() {
     await rebuilt.complete(`${RESTORE} --yes backup/${second.key.name}`);
     expect(await rows()).toBe(expected);
     expect(await rebuilt.items('restorejobs')).toHaveLength(1);
+
+    await rebuilt.kubectl('delete restorejobs --all --wait=false');
+    await rebuilt.work();
+    expect(await rebuilt.items('restorejobs')).toEqual([]);
+    expect((await rebuilt.complete(`${RESTORE} --yes`)).stdout).toContain('nothing to restore');
   }, 1_800_000);
 }
 
