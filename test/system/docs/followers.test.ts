@@ -1,18 +1,12 @@
 /** Plays the example at the top of the page about followers. */
 
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import { DAY, HOUR, MINUTE, START, simulatedCluster, time } from '#test/app/history/cluster.ts';
 import { memberObjects } from '#test/support/group-members.ts';
+import { tableRows } from './page-table.ts';
 
-const PAGE = readFileSync('docs/reference/followers.md', 'utf8');
-const [table] = /^\| Tuesday's run(?:.*\n)+?\n/m.exec(PAGE);
-const ROWS = table
-  .trim()
-  .split('\n')
-  .slice(2)
-  .map((row) => row.slice(2, -2).split(' | '));
+const ROWS = tableRows('followers.md', "| Tuesday's run");
 
 const TUESDAY = START + DAY;
 const at = (hours: number) => TUESDAY + hours * HOUR + 5;
@@ -85,7 +79,7 @@ test.each(ROWS)(
     const firing = pushed
       .flatMap(({ body }) => JSON.parse(body).events)
       .filter(({ status }) => status === 'firing');
-    expect(firing.map(({ name }) => `One, about \`${name}\``).join() || 'None').toBe(alerts);
+    expect(firing.map(({ name }) => `One, about ${name}`).join() || 'None').toBe(alerts);
   },
 );
 
