@@ -76,7 +76,7 @@ const SECTIONS: readonly Section[] = [
   jobsSection,
   startUpSection(baseline),
   inClusterSection(baseline),
-  storedProgramSection,
+  storedProgramSection(baseline),
   networkSection({ rows: networkRows, rounds, baseline }),
   diffSection(baseline),
   validateSection(rounds, baseline),

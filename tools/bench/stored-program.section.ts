@@ -5,7 +5,7 @@ import { packProgram } from '#source/program-archive.ts';
 import { endOf, TELL_USAGE } from '#test/cluster/support/tick-process.ts';
 import { CONFIG, type Pod, podSection, ROOT, SCHEDULES } from './pod.ts';
 import { type ProcessSample, summarize } from './process-samples.ts';
-import { BUNDLE, type Measurement, median, type Section } from './section.ts';
+import { BUNDLE, buildsWith, type Measurement, median, type Section } from './section.ts';
 import { takeTurns } from './turns.ts';
 
 const ROUNDS = 40;
@@ -26,14 +26,20 @@ async function tick(pod: Pod, program: readonly string[], cwd: string, cache?: s
   return { milliseconds, ...usage };
 }
 
+interface StoredProgram {
+  readonly directory: string;
+  readonly loader: string;
+}
+
 /** Writes the parts as the kubelet projects them, and returns the chart's loader for them. */
-async function storeProgram(folder: string): Promise<string> {
-  const { sha256, parts } = packProgram(dirname(BUNDLE));
-  await mkdir(join(folder, 'program'));
+async function storeProgram(folder: string, bundle: string): Promise<StoredProgram> {
+  const { sha256, parts } = packProgram(dirname(bundle));
+  const directory = await mkdtemp(join(folder, 'stored-'));
+  await mkdir(join(directory, 'program'));
   for (const [index, part] of parts.entries())
-    await writeFile(join(folder, 'program', String(index)), part, 'base64');
+    await writeFile(join(directory, 'program', String(index)), part, 'base64');
   const loader = await readFile(join(ROOT, 'charts/minutehand/files/loader.cjs'), 'utf8');
-  return loader.replace('PROGRAM_SHA256', sha256);
+  return { directory, loader: loader.replace('PROGRAM_SHA256', sha256) };
 }
 
 async function mebibytesIn(directory: string): Promise<number> {
@@ -44,24 +50,24 @@ async function mebibytesIn(directory: string): Promise<number> {
 }
 
 /** The unpacked files are in a memory volume, so they count towards the pod's memory. */
-async function storedTick(pod: Pod, loader: string): Promise<Sample> {
-  const volume = await mkdtemp(join(pod.server.folder, 'app-'));
+async function storedTick(pod: Pod, { directory, loader }: StoredProgram): Promise<Sample> {
+  const volume = await mkdtemp(join(directory, 'app-'));
   const sample = await tick(pod, ['--eval', loader, 'minutehand'], volume);
   const peak = sample.peak + (await mebibytesIn(volume));
   await rm(volume, { recursive: true });
   return { ...sample, peak };
 }
 
-async function measure(pod: Pod): Promise<readonly Measurement[]> {
+async function measure(pod: Pod, baseline: string | undefined): Promise<readonly Measurement[]> {
   const { folder } = pod.server;
-  const loader = await storeProgram(folder);
   const imageTick = (): Promise<Sample> => tick(pod, [BUNDLE], folder, join(folder, 'cache'));
   // The first tick writes each status, and fills the compile cache.
   await imageTick();
-  const subjects = [
-    { subject: 'the image, with its compile cache', take: imageTick },
-    { subject: 'the program in ConfigMaps', take: () => storedTick(pod, loader) },
-  ];
+  const subjects = [{ subject: 'the image, with its compile cache', take: imageTick }];
+  for (const { bundle, suffix } of buildsWith(baseline)) {
+    const program = await storeProgram(folder, bundle);
+    subjects.push({ subject: `the program in ConfigMaps${suffix}`, take: () => storedTick(pod, program) });
+  }
   const results = await takeTurns(subjects, ROUNDS, ({ take }) => take());
   const memoryOf = (samples: readonly Sample[] = []): number => median(samples.map(({ peak }) => peak));
   const imageMemory = memoryOf(results[0]?.[1]);
@@ -76,4 +82,5 @@ async function measure(pod: Pod): Promise<readonly Measurement[]> {
 }
 
 /** Target: a tick from ConfigMaps takes at most twice the CPU time and 1.25 times the memory of the image's. */
-export const storedProgramSection: Section = podSection('stored-program', measure);
+export const storedProgramSection = (baseline: string | undefined): Section =>
+  podSection('stored-program', (pod) => measure(pod, baseline));
