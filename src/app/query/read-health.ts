@@ -12,7 +12,7 @@ import { type NextRunOptions, readNextRuns } from '#app/next-run/read-next-runs.
 import { sharedSinkTest } from '#app/notify/routes.ts';
 import type { Evaluation, Tick } from '#app/tick/tick.ts';
 import { withoutDriverJobs } from '#app/tick/without-driver-jobs.ts';
-import { openWaiting } from '#core/after/waiting.ts';
+import { waitingLookup } from '#core/after/waiting.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
@@ -265,7 +265,7 @@ export async function readHealth(
     fullyChecked: options.ownScheduler && next.complete,
     storedHistory: history?.get,
     sharesSink: sharedSinkTest(session.config.notifications),
-    waitingFor: openWaiting({ ...tick, now: changeSet.now }),
+    waitingFor: waitingLookup({ ...tick, now: changeSet.now }),
     isExcerpt: origin === 'manifests',
   };
   const evidence = evidenceReader(session, origin === 'manifests', onUnread);

@@ -122,7 +122,7 @@ async function readHealthInTime(
   async function read(): Promise<TickHealth> {
     history = lease && (await openHistory(session.store, lease));
     const withHistory = { ...session, history, reads };
-    return healthAfterTick({ session: withHistory, shard, result: applied, readingMs, isShortOfTime });
+    return healthAfterTick({ session: withHistory, shard, applied, readingMs, isShortOfTime });
   }
   const warnings = [outOfTime('health was not read')];
   const reading = await within(readingMs(), read, {

@@ -1,4 +1,7 @@
-/** Reads the health of all schedules after a tick has applied its changes. */
+/**
+ * Reads the health of all schedules after a tick has applied its changes. For that, it reads and decides a second time,
+ * without writing, so that each schedule's status shows the runs that the tick has just started.
+ */
 
 import type { HistoryUpdates } from '#app/history/save-history.ts';
 import { NO_INPUT } from '#app/load/input.ts';
@@ -6,28 +9,23 @@ import type { Session } from '#app/load/session.ts';
 import { planTickChecks } from '#app/next-run/tick-checks.ts';
 import { scheduleOnlyTickOptions } from '#app/query/find-schedule.ts';
 import { readHealth } from '#app/query/read-health.ts';
-import { decidedEntries, decidedEntry } from '#core/forecast/entries.ts';
+import { decidedEntries } from '#core/forecast/entries.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import type { MinuteRange } from '#core/model/lag.ts';
-import { incompleteReason, objectsOf, typeId } from '#core/model/observed.ts';
-import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
+import { type Observed, objectsOf } from '#core/model/observed.ts';
+import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { isFinished } from '#core/run/phase.ts';
 import { plural } from '#core/text/plural.ts';
-import { instant } from '#core/time/instant.ts';
-import { keyOfId } from '#health/notify/alerts.ts';
 import type { ScheduleHealth } from '#health/status/health.ts';
-import type { AppliedVerdict } from '#health/status/series-view.ts';
 import { isFailedStart, writeErrors } from '#health/telemetry/write-errors.ts';
+import { appliedVerdicts } from './applied-verdicts.ts';
 import { type ConditionUpdate, conditionUpdates } from './health-conditions.ts';
+import { changedHistories, deletedHistories } from './history-updates.ts';
 import { type AfterTick, LATER_TICK } from './read-for-health.ts';
 import { dependsOnlyOnRuns, findStillHealthy } from './still-healthy.ts';
-import { decideTick, type Tick, wholeChangeSet } from './tick.ts';
+import { decideTick, type SkippedSchedules, type Tick, wholeChangeSet } from './tick.ts';
 import type { TickResult } from './tick-result.ts';
-
-/** The history records a slot at most ten minutes late. */
-const AFTER_GAP_SECONDS = 660;
 
 export interface TickHealth {
   readonly health: readonly ScheduleHealth[];
@@ -38,6 +36,7 @@ export interface TickHealth {
   readonly conditions?: readonly ConditionUpdate[];
 }
 
+/** The tick may have deleted these runs since, so the second reading would miss their outcomes. */
 function finishedRunsOf({ reconciliation }: TickResult): AfterTick['finishedRuns'] {
   const withRuns = decidedEntries(reconciliation).filter(({ runs }) => runs.length > 0);
   return new Map(
@@ -48,39 +47,7 @@ function finishedRunsOf({ reconciliation }: TickResult): AfterTick['finishedRuns
   );
 }
 
-/** The slots of a long gap may be too many or too recent for the tick that ends it, so the next ticks explain them too. */
-function minutesWithoutTicks({ lag, reconciliation }: TickResult): MinuteRange | undefined {
-  const gap = lag?.gaps?.at(-1);
-  const isRecent = gap !== undefined && reconciliation.changeSet.now - gap.to <= AFTER_GAP_SECONDS;
-  return isRecent ? { first: gap.from, last: instant(gap.to - 60) } : lag?.missed;
-}
-
-function appliedVerdicts(result: TickResult): ReadonlyMap<string, AppliedVerdict> {
-  const { outcome, reconciliation } = result;
-  const withoutTicks = minutesWithoutTicks(result);
-  const written = outcome.report.schedules.map(({ schedule: { key }, verdict }) => ({ key, verdict }));
-  // An outage also explains the slots of a schedule for which the tick writes nothing, such as a paused one.
-  const verdicts = withoutTicks
-    ? [...reconciliation.changeSet.schedules, ...written]
-    : written.filter(({ verdict }) => verdict.slot !== undefined);
-  return new Map(
-    verdicts.map(({ key, verdict }) => {
-      const started = decidedEntry(reconciliation, key)?.runs.map(({ slot }) => slot) ?? [];
-      return [keyId(key), { ...verdict, started, withoutTicks }];
-    }),
-  );
-}
-
-/** Whether a complete list shows that the schedule no longer exists. */
-function isDeleted(id: string, { observed }: Tick, existing: ReadonlyMap<string, unknown>): boolean {
-  if (existing.has(id)) return false;
-  const key = keyOfId(id);
-  const listing = observed.get(typeId(key));
-  return listing?.state === 'read'
-    ? incompleteReason(listing, key.namespace) === undefined && !listing.unreadable?.length
-    : listing?.state === 'absent';
-}
-
+/** A new history needs every run, so a tick that is short of time leaves some namespaces with the message `LATER_TICK`. */
 function postponedNote(rows: readonly ScheduleHealth[]): readonly Diagnostic[] {
   const count = rows.filter(({ message }) => message === LATER_TICK).length;
   const what = `the run history is still being filled, so later ticks read the health of ${plural(count, 'schedule')}`;
@@ -91,7 +58,8 @@ interface HealthRequest {
   /** Has the opened run history, if there is one. */
   readonly session: Session;
   readonly shard: Shard | undefined;
-  readonly result: TickResult;
+  /** What the tick has written. */
+  readonly applied: TickResult;
   /** The time that is left for reading. */
   readonly readingMs: () => number;
   /** Half of that time is used, so lists that can wait are left to later ticks. */
@@ -99,74 +67,57 @@ interface HealthRequest {
 }
 
 interface ScheduleReading {
-  readonly tick: Tick;
+  /** The second, read-only decision. */
+  readonly reread: Tick;
   readonly forecasts: Session['forecastKinds'];
   readonly checks: Awaited<ReturnType<typeof planTickChecks>>;
-  /** The schedules that were left out of `tick`, because nothing has changed since they were last healthy. */
+  /** The schedules that were left out of `reread`, because nothing has changed since they were last healthy. */
   readonly stillHealthy: readonly ScheduleHealth[];
 }
 
+/** Whether a schedule without a stored history gets one. `pages` is unset if the stored ones could not be read. */
 function startsHistory({ history }: Session): boolean {
   return history?.pages !== undefined;
 }
 
-/** Reads the schedules again, so that their status shows what the tick has written. */
-async function readSchedules({
-  session,
-  shard,
-  result,
-  isShortOfTime,
-}: HealthRequest): Promise<ScheduleReading> {
+async function readSchedules(request: HealthRequest): Promise<ScheduleReading> {
+  const { session, shard, applied, isShortOfTime } = request;
   const { history } = session;
   const isCluster = session.origin === 'cluster';
-  // Skip forecast-only kinds in a state directory, where listing would store them. On a cluster, only shard 0 reports
-  // them.
+  // In a state directory, listing a forecast-only kind would store it. On a cluster, only the first shard reports them.
   const forecasts = isCluster && !shard?.index ? session.forecastKinds : [];
-  const checking = planTickChecks(session, decidedEntries(result.reconciliation), dependsOnlyOnRuns);
-  let stillHealthy: ReturnType<typeof findStillHealthy> = new Map();
-  const deciding = decideTick(session.store, {
+
+  // The checks of the next runs make their own requests, which overlap with the lists of schedules to save time.
+  const checking = planTickChecks(session, decidedEntries(applied.reconciliation), dependsOnlyOnRuns);
+  const stillHealthy: ScheduleHealth[] = [];
+
+  /** Called once the schedules are listed. The runs of those that it returns are not read. */
+  async function skipStillHealthy(listed: Observed): Promise<SkippedSchedules> {
+    const { hasProblem } = await checking;
+    if (history === undefined || !isCluster) return new Map();
+    const found = findStillHealthy(applied, history, listed, hasProblem);
+    for (const row of found.values()) stillHealthy.push(row);
+    return found;
+  }
+
+  const rereading = decideTick(session.store, {
     ...session,
     ...scheduleOnlyTickOptions(session),
     ...{ reading: startsHistory(session) ? 'history' : 'health', shard, forecasts },
-    afterTick: { finishedRuns: finishedRunsOf(result), isShortOfTime },
-    skip: async (observed) => {
-      const { hasProblem } = await checking;
-      if (history && isCluster) stillHealthy = findStillHealthy(result, history, observed, hasProblem);
-      return stillHealthy;
-    },
+    afterTick: { finishedRuns: finishedRunsOf(applied), isShortOfTime },
+    skip: skipStillHealthy,
   });
-  const [checks, tick] = await Promise.all([checking, deciding]);
-  return { tick, forecasts, checks, stillHealthy: [...stillHealthy.values()] };
+  const [checks, reread] = await Promise.all([checking, rereading]);
+  return { reread, forecasts, checks, stillHealthy };
 }
 
 /** The metadata of every listed schedule, by `keyId`. */
-function listedMetadata({ tick, forecasts }: ScheduleReading): ReadonlyMap<string, KubeObject['metadata']> {
+function listedMetadata({ reread, forecasts }: ScheduleReading): ReadonlyMap<string, KubeObject['metadata']> {
   const metadata = new Map<string, KubeObject['metadata']>();
-  for (const { resource } of [...tick.kinds, ...forecasts])
-    for (const { object } of objectsOf(tick.observed, resource))
+  for (const { resource } of [...reread.kinds, ...forecasts])
+    for (const { object } of objectsOf(reread.observed, resource))
       metadata.set(keyId(keyOf(object)), object.metadata);
   return metadata;
-}
-
-/** Removes the histories of schedules that no longer exist. */
-function deletedHistories(
-  { session, result }: HealthRequest,
-  tick: Tick,
-  existing: ReadonlyMap<string, unknown>,
-): HistoryUpdates {
-  // A manifest that cannot be parsed hides its schedules without an unreadable list.
-  if (result.failedReads) return new Map();
-  const unselected = new Set(tick.leftOut.map(keyId));
-  const stored = [...(session.history?.homes.keys() ?? [])];
-  const deleted = stored.filter((id) => !unselected.has(id) && isDeleted(id, tick, existing));
-  return new Map(deleted.map((id) => [id, undefined]));
-}
-
-/** Sorting by key puts the schedules of a namespace on the same pages. */
-function newHistories(rows: readonly ScheduleHealth[]): HistoryUpdates {
-  const changed = rows.filter(({ isHistoryNew }) => isHistoryNew);
-  changed.sort((a, b) => compareKeys(a.key, b.key));
-  return new Map(changed.map(({ key, history }) => [keyId(key), history]));
 }
 
 /** A list that cannot be read is only a warning here, because the tick has done its work. */
@@ -177,29 +128,31 @@ function unreadLists(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] 
 
 /** Reads the health for a tick's metrics, notifications and run history. */
 export async function healthAfterTick(request: HealthRequest): Promise<TickHealth> {
-  const { session, result, readingMs } = request;
+  const { session, applied, readingMs } = request;
   const schedules = await readSchedules(request);
-  const { tick, checks, stillHealthy } = schedules;
-  const changeSet = wholeChangeSet(tick, NO_INPUT);
+  const { reread, checks, stillHealthy } = schedules;
+  const changeSet = wholeChangeSet(reread, NO_INPUT);
 
   // A node that does not answer must leave time for the rest of the reading.
   const logOptions = { isConfigured: true, leftMs: () => readingMs() / 2 };
-  const reading = await readHealth(session, tick, changeSet, {
+  const reading = await readHealth(session, reread, changeSet, {
     startsHistory: startsHistory(session),
-    applied: appliedVerdicts(result),
-    startErrors: writeErrors(result.outcome, isFailedStart),
+    applied: appliedVerdicts(applied),
+    startErrors: writeErrors(applied.outcome, isFailedStart),
     logs: session.config.telemetry?.podLogs ? logOptions : undefined,
-    ...checks.optionsFor([...tick.reconciliation.entries.values()]),
+    ...checks.optionsFor([...reread.reconciliation.entries.values()]),
   });
 
   const warnings = [...unreadLists(changeSet.diagnostics), ...postponedNote(reading.rows)];
   const metadata = listedMetadata(schedules);
   const rows = reading.rows.map((row) => ({ ...row, metadata: metadata.get(keyId(row.key)) }));
+  // A manifest that cannot be parsed hides its schedules, which must not count as deleted.
+  const deleted = applied.failedReads ? [] : deletedHistories(session.history, reread, metadata);
   return {
     health: [...rows, ...stillHealthy],
-    complete: reading.hasAllRuns && warnings.length === 0 && !result.failedReads,
+    complete: reading.hasAllRuns && warnings.length === 0 && !applied.failedReads,
     warnings: [...warnings, ...reading.diagnostics],
-    conditions: conditionUpdates(session, tick, reading.rows),
-    updates: new Map([...deletedHistories(request, tick, metadata), ...newHistories(reading.rows)]),
+    conditions: conditionUpdates(session, reread, reading.rows),
+    updates: new Map([...deleted, ...changedHistories(reading.rows)]),
   };
 }

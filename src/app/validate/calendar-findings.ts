@@ -75,7 +75,7 @@ export function mixedDayNotes(schedule: Schedule): readonly Finding[] {
       path: CRON_PATH,
       what: `in \`${list}\`, the ${day} is a calendar day, and not a business day`,
       why: '`B#` applies to one element of a list',
-      fix: `for two business days, write \`${businessDay},B#${day}\`; to keep the calendar day, write \`${day},${businessDay}\``,
+      fix: `for two business days, write \`${businessDay},B#${day}\`; to keep the calendar day, move it to the front of the list`,
     };
   });
 }

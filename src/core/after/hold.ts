@@ -31,7 +31,7 @@ export function heldBy(label: string, slot: Instant, state: NeededState): Predec
 
 export function heldForNextSlot(label: string, slot: Instant, state: NeededState): PredecessorHold {
   const what = `its next slot takes over, and needs ${neededText(label, slot, state)}`;
-  return { ...HELD, what, needed: { slot, state }, isOutdated: true };
+  return { ...HELD, what, needed: { slot, state }, takenOverAt: slot };
 }
 
 export function heldByProblem(what: string): PredecessorHold {

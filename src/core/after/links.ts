@@ -1,4 +1,7 @@
-/** Follows `minutehand.dev/after` through the listed schedules, including those of other shards and selectors. */
+/**
+ * Follows `minutehand.dev/after` from one schedule to the next. A predecessor may belong to another shard, or lie outside
+ * the selector, so links are followed through all schedules, and not only through the selected ones.
+ */
 
 import type { Member, MemberLists } from '#core/group/members.ts';
 import { filterListing, listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
@@ -28,15 +31,20 @@ interface Walk {
 
 const MISSING: FoundPredecessor = { state: 'missing' };
 
+/** The lists before the selection. `lists.observed` has only the selected schedules. */
+function allLists(lists: MemberLists): Observed {
+  return lists.listed ?? lists.observed;
+}
+
 /** Returns undefined unless the schedule names a predecessor. */
 export function findPredecessor(follower: KubeObject, lists: MemberLists): FoundPredecessor | undefined {
   const named = predecessorNamedBy(follower);
   if (named === undefined) return undefined;
   const kind = lists.kinds.find(({ resource }) => resource.kind === named.kind);
   if (kind === undefined) return { state: 'turnedOff' };
-  const listed = lists.listed ?? lists.observed;
-  if (listingOf(listed, kind.resource).state === 'absent') return MISSING;
-  const found = referentsOf(listed).find(kind.resource, follower.metadata.namespace ?? '', named.name);
+  const all = allLists(lists);
+  if (listingOf(all, kind.resource).state === 'absent') return MISSING;
+  const found = referentsOf(all).find(kind.resource, follower.metadata.namespace ?? '', named.name);
   return found.state === 'found' ? { ...found, kind } : found;
 }
 
@@ -49,7 +57,7 @@ export function nearestPredecessorName(
   const kind = lists.kinds.find(({ resource }) => resource.kind === named.kind);
   if (kind === undefined) return undefined;
   const { namespace = '', name: own } = follower.metadata;
-  const others = referentsOf(lists.listed ?? lists.observed).inNamespace(kind.resource, namespace);
+  const others = referentsOf(allLists(lists)).inNamespace(kind.resource, namespace);
   const names = others.state === 'read' ? others.objects.map(({ metadata }) => metadata.name) : [];
   const nearest = nearestName(
     named.name,
@@ -86,9 +94,9 @@ function schedulesIn(observed: Observed, { kinds }: MemberLists): readonly KubeO
 }
 
 /** Visits each schedule once, because one tenant can link a thousand CronJobs. */
-function findCycleMembers(listed: Observed, lists: MemberLists): ReadonlySet<string> {
+function findCycleMembers(all: Observed, lists: MemberLists): ReadonlySet<string> {
   const visited = new Set<KubeObject>();
-  const members = schedulesIn(listed, lists).flatMap((start) => {
+  const members = schedulesIn(all, lists).flatMap((start) => {
     const { path, stoppedAt } = walkUp(start, visited, lists);
     // The walk a, b, c that stops at b has found the cycle b, c.
     const index = stoppedAt === undefined ? -1 : path.indexOf(stoppedAt);
@@ -100,20 +108,22 @@ function findCycleMembers(listed: Observed, lists: MemberLists): ReadonlySet<str
 const cycleMembers = new WeakMap<Observed, ReadonlySet<string>>();
 
 export function isInCycle(follower: KubeObject, lists: MemberLists): boolean {
-  const listed = lists.listed ?? lists.observed;
-  const members = memoized(cycleMembers, listed, () => findCycleMembers(listed, lists));
+  const all = allLists(lists);
+  const members = memoized(cycleMembers, all, () => findCycleMembers(all, lists));
   return members.has(linkId(keyOf(follower)));
 }
 
 /** Adds to the selected schedules those that they wait for, directly or through others. */
 export function selectPredecessors(lists: MemberLists): Observed {
-  const { kinds, observed, listed = observed } = lists;
+  const { kinds, observed } = lists;
+  const all = allLists(lists);
   const selected = schedulesIn(observed, lists);
   const wanted = new Set<KubeObject>();
   for (const schedule of selected) walkUp(schedule, wanted, lists);
+  // No predecessor lies outside the selection.
   if (wanted.size === selected.length) return observed;
   const listings = kinds.map(({ resource }) => {
-    const listing = filterListing(listingOf(listed, resource), (one) => wanted.has(one));
+    const listing = filterListing(listingOf(all, resource), (one) => wanted.has(one));
     return [typeId(resource), listing] as const;
   });
   return new Map([...observed, ...listings]);

@@ -16,7 +16,7 @@ import type { Instant } from '#core/time/instant.ts';
 import { heldBy, heldByProblem, heldByUnread, heldForNextSlot } from './hold.ts';
 import { findLinkProblem } from './link-problem.ts';
 import { type FoundPredecessor, findPredecessor } from './links.ts';
-import type { Predecessor, PredecessorHold, PredecessorLookup, PredecessorRuns } from './predecessor.ts';
+import type { Predecessor, PredecessorHold, PredecessorLookup, ScheduleRuns } from './predecessor.ts';
 import { neededSlot, stateOf, successFrom, withSlots } from './predecessor-runs.ts';
 import { readResult } from './result-record.ts';
 
@@ -39,12 +39,12 @@ interface FollowerSlot {
 }
 
 /** Returns a function that opens each listed schedule once. */
-export function scheduleReader(input: PredecessorInput): (member: Member) => PredecessorRuns | undefined {
+export function scheduleReader(input: PredecessorInput): (member: Member) => ScheduleRuns | undefined {
   const { observed, settings, now, current } = input;
   const indexes = new Map(input.indexes);
-  const opened = new Map<KubeObject, PredecessorRuns | undefined>();
+  const opened = new Map<KubeObject, ScheduleRuns | undefined>();
 
-  function open({ kind, object: listed }: Member): PredecessorRuns | undefined {
+  function open({ kind, object: listed }: Member): ScheduleRuns | undefined {
     const object = current?.(listed) ?? listed;
     const result = openSchedule(kind, { object }, { settings, now, referents: referentsOf(observed) });
     if (result.state === 'invalid') return undefined;
@@ -68,29 +68,32 @@ function whyUnread(found: FoundPredecessor, { observed }: PredecessorInput): str
 }
 
 /**
- * Returns the predecessor's slot that the follower's next slot needs, if it has come and the due slot is late.
+ * Returns the time at which the follower's next slot has taken over from the due one, or undefined if it has not.
  *
  * `extract` runs at 03:00 and failed on Monday, so Monday's slot of `load` at 04:00 is still held. Tuesday's success at
  * 03:11 would start `load` twice: at once for Monday, and at 04:00. So from 03:00 on, Monday's slot stays held.
  */
-function reachedForNext(
-  predecessor: PredecessorRuns,
+function takeoverTime(
+  predecessor: ScheduleRuns,
   { slot, next, now, graceSeconds }: FollowerSlot,
 ): Instant | undefined {
-  if (next === undefined || now - slot <= graceSeconds) return undefined;
-  const coming = neededSlot(predecessor, next);
-  return coming > neededSlot(predecessor, slot) && coming <= now ? coming : undefined;
+  if (next === undefined) return undefined;
+  // A slot that is on time always starts. If `load` runs at 02:59, a tick at 03:00:05 must not drop it.
+  if (now - slot <= graceSeconds) return undefined;
+  const neededByNext = neededSlot(predecessor, next);
+  const needsNewRun = neededByNext > neededSlot(predecessor, slot);
+  return needsNewRun && neededByNext <= now ? neededByNext : undefined;
 }
 
 function holdByRuns(
   label: string,
-  runs: PredecessorRuns,
+  opened: ScheduleRuns,
   follower: FollowerSlot,
 ): PredecessorHold | undefined {
-  const reached = reachedForNext(runs, follower);
-  if (reached !== undefined) return heldForNextSlot(label, reached, stateOf(runs, reached));
-  const needed = neededSlot(runs, follower.slot);
-  const state = stateOf(runs, needed);
+  const takeover = takeoverTime(opened, follower);
+  if (takeover !== undefined) return heldForNextSlot(label, takeover, stateOf(opened, takeover));
+  const needed = neededSlot(opened, follower.slot);
+  const state = stateOf(opened, needed);
   return state === 'succeeded' ? undefined : heldBy(label, needed, state);
 }
 
@@ -98,35 +101,35 @@ function holdByRuns(
 export function openPredecessors(input: PredecessorInput): PredecessorLookup {
   const { settings, now } = input;
   const readSchedule = scheduleReader(input);
-  const opened = new Map<KubeObject, Predecessor>();
+  const byFollower = new Map<KubeObject, Predecessor>();
 
   function open(follower: KubeObject, named: PredecessorName, found: FoundPredecessor): Predecessor {
     const label = predecessorLabel(named);
     const member = found.state === 'found' ? found : undefined;
     const problem = findLinkProblem(follower, named, found, input);
-    const read = lazy((): PredecessorRuns | undefined => {
-      const runs = member && readSchedule(member);
-      return runs && { ...runs, seen: readResult(follower, runs.schedule.object) };
+    const read = lazy((): ScheduleRuns | undefined => {
+      const opened = member && readSchedule(member);
+      return opened && { ...opened, seen: readResult(follower, opened.schedule.object) };
     });
 
     function needed(slot: Instant): Instant | undefined {
-      const runs = read();
-      return runs && neededSlot(runs, slot);
+      const opened = read();
+      return opened && neededSlot(opened, slot);
     }
 
     function releasedAt(slot: Instant): Instant | undefined {
-      const runs = read();
-      return runs && successFrom(runs, neededSlot(runs, slot));
+      const opened = read();
+      return opened && successFrom(opened, neededSlot(opened, slot));
     }
 
     function holdOf(slot: Instant, next?: Instant): PredecessorHold | undefined {
       if (problem !== undefined) return heldByProblem(problem.what);
       const unread = whyUnread(found, input);
       if (unread !== undefined) return heldByUnread(label, unread);
-      const runs = read();
-      if (runs === undefined) return heldByProblem(`it waits for ${label}, which is invalid`);
+      const opened = read();
+      if (opened === undefined) return heldByProblem(`it waits for ${label}, which is invalid`);
       const { graceSeconds } = settingsFor(settings, follower);
-      return holdByRuns(label, runs, { slot, next, now, graceSeconds });
+      return holdByRuns(label, opened, { slot, next, now, graceSeconds });
     }
 
     const above = (): Predecessor | undefined => member && predecessorOf(member.object);
@@ -137,7 +140,7 @@ export function openPredecessors(input: PredecessorInput): PredecessorLookup {
   function predecessorOf(follower: KubeObject): Predecessor | undefined {
     const named = predecessorNamedBy(follower);
     const found = named && findPredecessor(follower, input);
-    return named && found && memoized(opened, follower, () => open(follower, named, found));
+    return named && found && memoized(byFollower, follower, () => open(follower, named, found));
   }
 
   return predecessorOf;

@@ -12,12 +12,12 @@ import { withDroppedSlots } from '#core/slot/calendar/holidays.ts';
 import { latestAtOrBefore } from '#core/slot/search.ts';
 import { withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import type { NeededState, PredecessorRuns } from './predecessor.ts';
+import type { NeededState, ScheduleRuns } from './predecessor.ts';
 
 /** Returns undefined if the timing is invalid. */
 export function withSlots(
-  predecessor: Pick<PredecessorRuns, 'kind' | 'schedule' | 'runs'>,
-): PredecessorRuns | undefined {
+  predecessor: Pick<ScheduleRuns, 'kind' | 'schedule' | 'runs'>,
+): ScheduleRuns | undefined {
   const compiled = compileSchedule(predecessor.schedule);
   if (!compiled.ok) return undefined;
   const { timing } = compiled;
@@ -29,7 +29,7 @@ export function withSlots(
  * today's run, and a slot at 02:00 needs yesterday's. A predecessor without slots needs a manual run after the
  * follower's slot.
  */
-export function neededSlot({ schedule, slots }: PredecessorRuns, followerSlot: Instant): Instant {
+export function neededSlot({ schedule, slots }: ScheduleRuns, followerSlot: Instant): Instant {
   const latest = latestAtOrBefore(slots, followerSlot);
   if (latest !== undefined) return latest;
   // The slots of `@every` count from its last one.
@@ -42,44 +42,49 @@ function slotOf(run: Run): number {
 }
 
 /** The runs that count for the slot of 03:00: its own, that of 04:00, and a manual run that was created at 03:30. */
-function runsFrom({ runs }: PredecessorRuns, slot: Instant): readonly Run[] {
+function runsFrom({ runs }: ScheduleRuns, slot: Instant): readonly Run[] {
   return runs().filter((run) => slotOf(run) >= slot);
 }
 
 /** The runs that do not count for the slot of 03:00, however late they end: that of 02:00, or a manual run of 02:50. */
-export function runsBefore({ runs }: PredecessorRuns, slot: Instant): readonly Run[] {
+export function runsBefore({ runs }: ScheduleRuns, slot: Instant): readonly Run[] {
   return runs().filter((run) => slotOf(run) < slot);
 }
 
-function hasHandled({ schedule }: PredecessorRuns, slot: Instant): boolean {
+/** Whether the predecessor's scheduler has started or skipped the slot. */
+function hasHandled({ schedule }: ScheduleRuns, slot: Instant): boolean {
   return schedule.anchorFrom === 'status' && schedule.anchor >= slot;
 }
 
 /**
  * The time of the success in the status, if it may be that of a deleted run that counts.
  *
- * If the status says 11:59, and last week's slot was backfilled until 11:59, that backfill is the success. Runs of
- * later slots contradict nothing: a predecessor that runs every minute always has an unfinished one.
+ * Suppose that the slot of 03:00 is needed, and the status has a success at 11:59. If last week's slot was backfilled
+ * until 11:59, that backfill is the success. If the run of 03:00 is unfinished, or failed at noon, it is not the success
+ * either. Runs of later slots contradict nothing: a predecessor that runs every minute always has an unfinished one.
  */
-function successInStatus(predecessor: PredecessorRuns, slot: Instant): Instant | undefined {
+function successInStatus(predecessor: ScheduleRuns, slot: Instant): Instant | undefined {
   const at = predecessor.schedule.recordedSuccess;
   if (at === undefined || at < slot || !hasHandled(predecessor, slot)) return undefined;
-  const upToSlot = predecessor.runs().filter((run) => slotOf(run) <= slot);
-  const haveEndedBefore = upToSlot.every((run) => isFinished(run) && (run.finishedAt ?? 0) < at);
+  const ownAndEarlier = predecessor.runs().filter((run) => slotOf(run) <= slot);
+  const haveEndedBefore = ownAndEarlier.every((run) => isFinished(run) && (run.finishedAt ?? 0) < at);
   return haveEndedBefore ? at : undefined;
 }
 
 /** Whether the follower's record says that the success in the status may belong to an earlier run. */
-function isStatusIgnored(predecessor: PredecessorRuns, slot: Instant): boolean {
+function isStatusIgnored(predecessor: ScheduleRuns, slot: Instant): boolean {
   const { seen, schedule } = predecessor;
   if (seen?.state !== 'ignored') return false;
   const hasSucceededSince = seen.at !== undefined && (schedule.recordedSuccess ?? 0) > seen.at;
-  // If an edit has moved the predecessor from 03:00 to 02:30, the record of 03:00 applies to 02:30.
-  return !hasSucceededSince && neededSlot(predecessor, seen.slot) <= slot;
+  if (hasSucceededSince) return false;
+  // If an edit has moved the predecessor from 03:00 to 02:30, the record of 03:00 now describes 02:30.
+  const recordedSlot = neededSlot(predecessor, seen.slot);
+  // A run that is too old for 03:00 is also too old for 04:00. It may be new enough for a backfill that needs 02:00.
+  return slot >= recordedSlot;
 }
 
 /** The time of the earliest success that counts for the slot. */
-export function successFrom(predecessor: PredecessorRuns, slot: Instant): Instant | undefined {
+export function successFrom(predecessor: ScheduleRuns, slot: Instant): Instant | undefined {
   const successes = runsFrom(predecessor, slot).filter(({ phase }) => phase === 'succeeded');
   if (successes.length > 0)
     return instant(successes.reduce((least, run) => Math.min(least, run.finishedAt ?? slot), Infinity));
@@ -89,21 +94,32 @@ export function successFrom(predecessor: PredecessorRuns, slot: Instant): Instan
 }
 
 /** Whether a tick would still start the slot. A slot before an edit of the calendar, or before the anchor, is not due. */
-function isDue({ schedule, timing }: PredecessorRuns, slot: Instant): boolean {
+function isDue({ schedule, timing }: ScheduleRuns, slot: Instant): boolean {
   return slot > Math.max(schedule.anchor, timing.basesAfter) && latestAtOrBefore(timing, slot) === slot;
 }
 
+/**
+ * A CronJob keeps a paused slot due, so its anchor moves only when a run starts. A Plan's anchor also moves past skipped
+ * slots, and only its count of failures shows that a run has started.
+ */
+function anchorProvesRun(predecessor: ScheduleRuns): boolean {
+  return slotRulesOf(predecessor).suspendedSlots === 'owed';
+}
+
 /** What the status says about a slot that has neither a run nor a success that counts. */
-function stateInStatus(predecessor: PredecessorRuns, slot: Instant): NeededState {
+function stateInStatus(predecessor: ScheduleRuns, slot: Instant): NeededState {
   const { recordedFailures, recordedSuccess = 0 } = predecessor.schedule;
   if (!hasHandled(predecessor, slot)) return 'skipped';
   if (recordedSuccess >= slot) return 'unconfirmed';
-  // A CronJob's anchor moves only when a run starts. A Plan's also moves past skipped slots, but it counts its failures.
-  const hasRun = slotRulesOf(predecessor).suspendedSlots === 'owed' || Boolean(recordedFailures);
+  const hasRun = anchorProvesRun(predecessor) || Boolean(recordedFailures);
   return hasRun ? 'failed' : 'skipped';
 }
 
-export function stateOf(predecessor: PredecessorRuns, slot: Instant): NeededState {
+/**
+ * The first matching state wins. `suspended` comes early, because a paused predecessor sends no alert, even about a run
+ * that hangs or has failed. Its follower must then report the wait.
+ */
+export function stateOf(predecessor: ScheduleRuns, slot: Instant): NeededState {
   if (successFrom(predecessor, slot) !== undefined) return 'succeeded';
   if (predecessor.schedule.suspended) return 'suspended';
   const runs = runsFrom(predecessor, slot);

@@ -14,8 +14,8 @@ import type { Timing } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { SeenResult } from './result-record.ts';
 
-/** A valid predecessor, with its slots and runs. */
-export interface PredecessorRuns {
+/** A valid schedule with its slots and runs. In this directory, it is usually a predecessor. */
+export interface ScheduleRuns {
   readonly kind: ScheduleKind;
   readonly schedule: Schedule;
   readonly timing: Timing;
@@ -37,8 +37,8 @@ export type NeededState =
 export interface PredecessorHold extends BlockedTarget {
   /** The predecessor's slot that it waits for. Not set if the predecessor is missing, invalid, unreadable or in a cycle. */
   readonly needed?: { readonly slot: Instant; readonly state: NeededState };
-  /** No success releases this slot any more, because the follower's next slot takes over. */
-  readonly isOutdated?: true;
+  /** Set once the follower's next slot has taken over, so that no success releases this one any more. */
+  readonly takenOverAt?: Instant;
 }
 
 /** A predecessor, as one follower sees it. Its slots and runs are read on first use, so an idle tick reads none. */
@@ -50,7 +50,7 @@ export interface Predecessor extends PredecessorName {
   /** Why no wait can end until a manifest changes. */
   readonly problem: Finding | undefined;
   /** Undefined if the predecessor is missing, unreadable or invalid. */
-  readonly read: () => PredecessorRuns | undefined;
+  readonly read: () => ScheduleRuns | undefined;
   /** The predecessor's own predecessor. */
   readonly above: () => Predecessor | undefined;
   /** The predecessor's slot that a slot of the follower needs. */
@@ -61,7 +61,7 @@ export interface Predecessor extends PredecessorName {
   readonly areRunsRead: () => boolean;
   /**
    * Returns undefined only if the slot may start.
-   * @param next the follower's next slot; a backfill has none
+   * @param next the follower's next slot, which may have taken over. Without it, only the needed slot is looked at.
    */
   readonly holdOf: (followerSlot: Instant, next?: Instant) => PredecessorHold | undefined;
 }

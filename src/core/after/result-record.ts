@@ -1,6 +1,7 @@
 /**
  * The format of `minutehand.dev/after-result`. A predecessor's status says when its last success ended, but not which
  * slot that run was for. A follower therefore records what ticks saw of the needed slot while the runs existed.
+ * observe.ts says when each state is recorded.
  */
 
 import type { Change, OrderChange } from '#core/model/change.ts';
@@ -25,6 +26,10 @@ interface IgnoredSuccess {
 }
 
 export type SeenResult = SeenSuccess | IgnoredSuccess;
+
+export function awaitsEndOfEarlierRun(seen: SeenResult | undefined): boolean {
+  return seen?.state === 'ignored' && seen.at === undefined;
+}
 
 /** Returns undefined if the record is missing, malformed, or about another predecessor, such as a deleted one. */
 export function readResult(follower: KubeObject, predecessor: KubeObject): SeenResult | undefined {

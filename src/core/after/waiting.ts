@@ -47,7 +47,7 @@ function followersByPredecessor(input: PredecessorInput): ReadonlyMap<string | u
   });
 }
 
-export function openWaiting(input: PredecessorInput): WaitingLookup {
+export function waitingLookup(input: PredecessorInput): WaitingLookup {
   const { settings, now } = input;
   const followers = lazy(() => followersByPredecessor(input));
   const readSchedule = scheduleReader(input);
@@ -69,13 +69,14 @@ export function openWaiting(input: PredecessorInput): WaitingLookup {
     if (predecessor === undefined || predecessor.problem !== undefined) return undefined;
     const slot = slotToStart(follower);
     if (slot === undefined) return undefined;
+    // The next slot is not passed: whether this slot starts or the next one, it is this predecessor that it waits for.
     const hold = predecessor.holdOf(slot);
     return hold && { slot, needed: hold.needed?.slot };
   }
 
   /**
    * If `extract` fails at 03:00, the slot of `load` at 04:00 waits, although it is not due yet. A weekly follower that
-   * needs next Sunday's run does not.
+   * needs next Sunday's run does not. `load` is then in trouble up to 04:00, so `report`, which needs that slot, waits too.
    */
   function heldFollowers({ key, upTo }: Blocker): readonly (Blocker & Member)[] {
     const direct = followers().get(linkId(key)) ?? [];

@@ -2,7 +2,7 @@
 
 import { isWatched, observeResult } from '#core/after/observe.ts';
 import type { Predecessor } from '#core/after/predecessor.ts';
-import { formatResult } from '#core/after/result-record.ts';
+import { awaitsEndOfEarlierRun, formatResult } from '#core/after/result-record.ts';
 import type { Decision } from '#core/kind/kind.ts';
 import { type AnnotateChange, preconditionOf } from '#core/model/change.ts';
 import { AFTER_RESULT_ANNOTATION } from '#core/object/annotations.ts';
@@ -12,19 +12,24 @@ import { dueSlotsOf } from './entry-timing.ts';
 import { isIndependentOfRuns } from './quiet.ts';
 import type { Entry } from './settle.ts';
 
+function nextSlotOf(decision: Decision): Instant | undefined {
+  return dueSlotsOf(decision)?.next ?? ('next' in decision ? decision.next : undefined);
+}
+
 /**
  * The predecessor's slot that the record is about. If `extract` runs at 03:00 and `load` at 04:00, that is today's
  * slot from 03:00 on. Before 03:00, it is yesterday's, as long as yesterday's slot of `load` is held.
  */
 function slotToRecord(predecessor: Predecessor, decision: Decision, now: Instant): Instant | undefined {
+  const nextSlot = nextSlotOf(decision);
+  const neededByNext = nextSlot && predecessor.needed(nextSlot);
+  if (neededByNext !== undefined && neededByNext <= now) return neededByNext;
   const due = dueSlotsOf(decision);
-  const next = due?.next ?? ('next' in decision ? decision.next : undefined);
-  const forNext = next && predecessor.needed(next);
-  if (forNext !== undefined && forNext <= now) return forNext;
   if (due !== undefined) return predecessor.needed(due.slot);
-  // The follower's slot has expired. The end of the ignored run must still be recorded, or it would count against tomorrow's.
+  // No slot waits, perhaps because it has expired. A record that still awaits the end of an earlier run must get that
+  // time now. Otherwise tomorrow's first tick would set it, and so ignore tomorrow's success.
   const seen = predecessor.read()?.seen;
-  return seen?.at === undefined ? seen?.slot : undefined;
+  return awaitsEndOfEarlierRun(seen) ? seen?.slot : undefined;
 }
 
 /** Whether a tick must read the predecessor's runs for the record, even if the follower cannot start now. */
@@ -39,8 +44,13 @@ export function watchesPredecessor(predecessor: Predecessor, decision: Decision,
 export function afterResultChange(entry: Entry, now: Instant): AnnotateChange | undefined {
   const { kind, schedule, decision, predecessor } = entry;
   if (predecessor === undefined || predecessor.problem !== undefined) return undefined;
-  if (isIndependentOfRuns(decision) && !watchesPredecessor(predecessor, decision, now)) return undefined;
-  const runs = predecessor.areRunsRead() ? predecessor.read() : undefined;
+  // These are the two reasons for which a tick reads the predecessor's runs. A tick that has them by chance writes
+  // nothing, so the result does not depend on the size of the lists.
+  const mayStart = !isIndependentOfRuns(decision);
+  if (!mayStart && !watchesPredecessor(predecessor, decision, now)) return undefined;
+  if (!predecessor.areRunsRead()) return undefined;
+
+  const runs = predecessor.read();
   const slot = slotToRecord(predecessor, decision, now);
   if (runs === undefined || slot === undefined) return undefined;
   const result = observeResult(runs, slot, now);

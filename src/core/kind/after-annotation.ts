@@ -67,3 +67,8 @@ export function withAfterAnnotation(kind: ScheduleKind, opened: Opened, settings
   if (predecessorNamedBy(object) !== undefined) return opened;
   return { state: 'invalid', findings: [invalidName(text), ...findings], timing };
 }
+
+/** Whether an opened schedule has an `after` without effect, as a Plan or a CronJob that Kubernetes runs does. */
+export function ignoresAfter({ findings }: Schedule): boolean {
+  return findings.some((finding) => finding.code === 'InvalidField' && finding.path.join() === path.join());
+}

@@ -17,8 +17,8 @@ export interface PredecessorExplanation extends PredecessorName {
 export function explainPredecessor(predecessor: Predecessor, decision: Decision): PredecessorExplanation {
   const { kind, name } = predecessor;
   const owed = dueSlotsOf(decision);
-  const isOutdated = owed && predecessor.holdOf(owed.slot, owed.next)?.isOutdated;
-  const due = isOutdated ? owed.next : owed?.slot;
+  const isTakenOver = owed && predecessor.holdOf(owed.slot, owed.next)?.takenOverAt !== undefined;
+  const due = isTakenOver ? owed.next : owed?.slot;
   const slot = due ?? ('next' in decision ? decision.next : undefined);
   const hold = slot && predecessor.holdOf(slot);
   if (hold !== undefined && hold.needed === undefined)

@@ -1,6 +1,8 @@
 /**
  * Decides whose fault it is that a follower's slot has no run. If the predecessor had not succeeded in time, the slot
  * is skipped, and the follower is not to blame. If it had, the follower should have started.
+ *
+ * In the examples, `extract` runs daily at 03:00, and its follower `load` at 04:00.
  */
 
 import type { Predecessor } from '#core/after/predecessor.ts';
@@ -21,30 +23,36 @@ export interface FollowerFacts {
 }
 
 /**
- * The time at which a slot can no longer start, or infinity. For Monday's slot at 04:00 with a predecessor at 03:00,
- * that is its deadline, or else Tuesday at 03:00, when the next slot takes over.
+ * The time from which a slot can no longer start, or infinity. Monday's slot ends at its deadline, or when Tuesday's
+ * takes over. That is at 03:00 on Tuesday once that time has come, and at the next slot at the latest.
  */
-function lastChanceOf({ entry, predecessor, series }: FollowerFacts, slot: Instant): number {
-  const next = series.next(slot);
-  const hold = predecessor.holdOf(slot, next);
-  const takeover = hold?.isOutdated ? hold.needed?.slot : next;
-  const { deadlineSeconds = Infinity } = entry.schedule;
-  return Math.min(takeover ?? Infinity, slot + deadlineSeconds);
+function endOfSlot({ entry, predecessor, series }: FollowerFacts, slot: Instant): number {
+  const nextSlot = series.next(slot);
+  const takeover = predecessor.holdOf(slot, nextSlot)?.takenOverAt ?? nextSlot;
+  const { deadlineSeconds } = entry.schedule;
+  const deadline = deadlineSeconds === undefined ? undefined : slot + deadlineSeconds;
+  return Math.min(takeover ?? Infinity, deadline ?? Infinity);
 }
 
 /**
- * Whether the predecessor succeeded in time for a tick to start the slot. For a slot at 04:00 with a deadline at 05:00,
- * a success at 04:30 is in time. One at 04:59:30 is not, because the next tick comes after the deadline.
+ * Whether the predecessor's success gave a tick the chance to start the slot. With a deadline at 05:00:
+ *
+ * - A success at 03:10 did, because the slot never had to wait.
+ * - A success at 04:30 did too, unless the slot is still open and something holds it, such as unreadable runs.
+ * - A success at 04:59:30 did not, because the next tick came after the deadline.
  */
 export function wasReleased(facts: FollowerFacts, slot: Instant): boolean {
   const { predecessor, series, context } = facts;
-  const releasedAt = predecessor.releasedAt(slot);
-  if (releasedAt === undefined) return false;
-  if (releasedAt <= slot) return true;
-  const lastChance = lastChanceOf(facts, slot);
-  if (releasedAt + TICK_SECONDS > lastChance) return false;
-  // A slot that can still start may be held for another reason, such as runs that cannot be read.
-  return lastChance <= context.now || predecessor.holdOf(slot, series.next(slot)) === undefined;
+  const successAt = predecessor.releasedAt(slot);
+  if (successAt === undefined) return false;
+  if (successAt <= slot) return true;
+
+  const end = endOfSlot(facts, slot);
+  if (successAt + TICK_SECONDS > end) return false;
+
+  const isStillOpen = end > context.now;
+  const isHeldNow = predecessor.holdOf(slot, series.next(slot)) !== undefined;
+  return !(isStillOpen && isHeldNow);
 }
 
 /**
@@ -60,20 +68,33 @@ function lostToPredecessor(facts: FollowerFacts, slot: Instant): string | undefi
 }
 
 /**
- * The time from which a released follower is late. If `load` is due at 04:00 and `extract` succeeds at 06:00, `load`
- * is late from 06:00, because the wait is no delay. If its Jobs cannot be created anyway, it is late from 04:00.
+ * The earliest time at which a tick could have started a run, if the due slot had to wait for its predecessor.
+ *
+ * | `extract`                                         | `load` could start | Because of       |
+ * | ------------------------------------------------- | ------------------ | ---------------- |
+ * | Succeeds on Monday at 06:00                       | Monday, 06:00      | `successAt`      |
+ * | Fails on Monday, and succeeds on Tuesday at 03:10 | Tuesday, 04:00     | `firstServedSlot` |
  */
-function lateSince({ predecessor, series, context }: FollowerFacts, dueSlot: Instant): Instant | undefined {
-  const { missed, createError } = series;
-  if (missed === undefined) return undefined;
-  if (createError !== undefined || context.startError !== undefined) return missed;
-  const releasedAt = predecessor.releasedAt(missed);
-  const hasWaited = releasedAt === undefined || releasedAt > missed;
-  if (!hasWaited) return missed;
-  // After a failed Monday, Tuesday's success at 03:10 can only start a slot from 04:00 on.
+function startableSince({ predecessor, series }: FollowerFacts, dueSlot: Instant): Instant | undefined {
+  const successAt = predecessor.releasedAt(dueSlot);
   const needed = predecessor.needed(dueSlot);
-  const earliestSlot = needed && series.next(instant(needed - 1));
-  return latestOf([missed, earliestSlot, predecessor.releasedAt(dueSlot)]);
+  // An hourly follower has many slots that need the same run. The first of them was the first chance.
+  const firstServedSlot = needed && series.next(instant(needed - 1));
+  return latestOf([successAt, firstServedSlot]);
+}
+
+/** The time from which a released follower counts as late. The wait for the predecessor is no delay of its own. */
+function lateSince(facts: FollowerFacts, dueSlot: Instant): Instant | undefined {
+  const { predecessor, series, context } = facts;
+  const oldestUnstartedSlot = series.missed;
+  if (oldestUnstartedSlot === undefined) return undefined;
+  // If its Jobs are rejected, it would not have started without the wait either.
+  const cannotCreate = series.createError !== undefined || context.startError !== undefined;
+  const successAt = predecessor.releasedAt(oldestUnstartedSlot);
+  const neverWaited = successAt !== undefined && successAt <= oldestUnstartedSlot;
+  if (cannotCreate || neverWaited) return oldestUnstartedSlot;
+  // The oldest slot without a run is the lower bound: no follower is late before a slot of its own.
+  return latestOf([oldestUnstartedSlot, startableSince(facts, dueSlot)]);
 }
 
 /** Adds to the series of a follower the causes of its lost slots, and takes the wait out of its delay. */
@@ -83,9 +104,13 @@ export function withPredecessorWaits(entry: Entry, series: RunSeries, context: H
   const facts = { entry, predecessor, series, context };
   const lostTurn = (slot: Instant): string | undefined =>
     lostToPredecessor(facts, slot) ?? series.lostTurn?.(slot);
+
+  // `diagnosePredecessorWait` judges a slot that is still held. Only a released one reaches the general rules.
   const due = dueSlotsOf(decision);
   const isReleased = due !== undefined && predecessor.holdOf(due.slot, due.next) === undefined;
   if (!isReleased) return { ...series, lostTurn };
+
+  // If the success came after the deadline, the alert about the overdue follower names the predecessor.
   const whyExpired = (): string | undefined =>
     decision.state === 'expired' ? lostTurn(due.slot) : undefined;
   const obstacle = (): string | undefined => series.obstacle?.() ?? whyExpired();

@@ -26,6 +26,7 @@ function canAlertSameSink({ kind, object }: Member, { series, context }: Followe
   const isSelected = context.referents.find(kind.resource, namespace, name).state === 'found';
   // A paused schedule does not report even an invalid expression.
   const isPaused = context.entries?.get(keyId(keyOf(object)))?.schedule.suspended === true;
+  // Without notifications, only metrics and `status` report health, and they cover both schedules.
   const sharesSink = context.sharesSink?.(series.object, object) !== false;
   return isSelected && !isPaused && !isMuted(object.metadata, context.now) && sharesSink;
 }
@@ -38,23 +39,35 @@ function hasSuccessInHistory({ object }: Member, slot: Instant, { context }: Fol
   return context.recordsOfOther(object).some(({ outcome, last }) => outcome === 'succeeded' && last >= slot);
 }
 
-/** Whether the wait ends by itself, or another schedule's alert reports it. */
-function isReported(predecessor: Predecessor, { needed }: PredecessorHold, facts: FollowerFacts): boolean {
+/**
+ * Whether the wait ends by itself, or another alert covers it.
+ *
+ * | The predecessor's needed slot              | The follower needs its own alert          |
+ * | ------------------------------------------ | ----------------------------------------- |
+ * | Has succeeded, so the next slot starts     | No                                        |
+ * | Is in a silent state                       | Yes                                       |
+ * | Is due, running or failed, or is invalid   | Only if the predecessor's alert is unheard |
+ */
+function needsNoOwnAlert(
+  predecessor: Predecessor,
+  { needed }: PredecessorHold,
+  facts: FollowerFacts,
+): boolean {
   const { member } = predecessor;
-  // A missing predecessor makes the follower `Misconfigured`. After a success, the follower's next slot starts.
+  // A missing predecessor already makes the follower `Misconfigured`.
   if (member === undefined || needed?.state === 'succeeded') return true;
   if (needed !== undefined && SILENT_STATES.includes(needed.state)) return false;
   if (needed?.state === 'failed' && hasSuccessInHistory(member, needed.slot, facts)) return false;
   if (canAlertSameSink(member, facts)) return true;
-  return needed?.state === 'due' && isReportedAbove(predecessor, needed.slot, facts);
+  return needed?.state === 'due' && isExplainedAbove(predecessor, needed.slot, facts);
 }
 
 /** `report` waits for `load`, which is muted and waits for `extract`. The alert about `extract` names both. */
-function isReportedAbove(predecessor: Predecessor, slot: Instant, facts: FollowerFacts): boolean {
+function isExplainedAbove(predecessor: Predecessor, slot: Instant, facts: FollowerFacts): boolean {
   const above = predecessor.above();
   if (above === undefined || above.problem !== undefined) return false;
   const hold = above.holdOf(slot);
-  return hold !== undefined && isReported(above, hold, facts);
+  return hold !== undefined && needsNoOwnAlert(above, hold, facts);
 }
 
 /**
@@ -85,12 +98,14 @@ export function diagnosePredecessorWait(
   if (hold === undefined) return undefined;
   const facts = { entry, predecessor, series, context };
   // Monday's slot was released at 03:10, and is still due on Tuesday. Something else has kept it from starting.
-  if (hold.isOutdated && wasReleased(facts, due.slot)) return undefined;
+  if (hold.takenOverAt !== undefined && wasReleased(facts, due.slot)) return undefined;
 
   const isUnreadable = hold.code === 'unreadable';
   const isLong = context.now - oldest > MAX_HOLD_SECONDS;
   const isOverdue =
-    isLong && (isUnreadable || !isReported(predecessor, hold, facts) || isAlwaysLate(hold, oldest, facts));
+    isLong &&
+    (isUnreadable || !needsNoOwnAlert(predecessor, hold, facts) || isAlwaysLate(hold, oldest, facts));
+  // The general rules call the slot overdue, which alerts. `diagnoseHeld` stays quiet.
   if (isOverdue) return diagnoseSeries({ ...series, obstacle: () => hold.what }, context);
   if (isUnreadable) return diagnoseHeld(series, context, hold.what, oldest);
   const message = `the due slot ${decision.state === 'expired' ? 'has expired' : 'is held'}: ${hold.what}`;

@@ -70,6 +70,20 @@ test.each<[string, Keys, JsonObject[], firings: string[], stopped: string[]]>([
     [],
   ],
   [
+    'a freeze that delays a weekly follower skips the next one in the chain, which has a deadline',
+    FROZEN,
+    [load(WEEKLY), job('report', '0 5 * * 5', { after: 'load' }, { startingDeadlineSeconds: 3600 })],
+    ['report 1 → 0'],
+    [],
+  ],
+  [
+    'excluding today, after its run, does not affect a follower that runs later today',
+    { except: '2027-11-10' },
+    [load('0 18 * * *')],
+    [],
+    [],
+  ],
+  [
     'a last date in the window stops a chain',
     { except: '2027-11-14..' },
     [load(), REPORT],
@@ -152,4 +166,20 @@ test('a follower on Sundays has no next slot if its predecessor excludes every S
   const follower = load('0 4 * * 0', { startingDeadlineSeconds: 7200 });
   const { stopped } = await diff([pull(), follower], [pull({ except: '* * * * 0' }), follower]);
   expect(stopped).toEqual(['load']);
+});
+
+test("a new follower gets no start today if today's slot of its predecessor was excluded", async () => {
+  const excluded = pull({ except: '2027-11-10' });
+  const { firings } = await diff([excluded], [excluded, load('0 18 * * *')]);
+  expect(firings).toEqual(['load 0 → 6']);
+});
+
+test('a new time zone that moves a predecessor into a later freeze names the follower', async () => {
+  const frozen = (timeZone: string) =>
+    job('pull', '0 3 * * *', { except: '2027-12-06T00:00..2027-12-06T12:00' }, { timeZone });
+  const follower = load('0 4 * * *', { timeZone: 'Etc/UTC' });
+  const { followers } = await diff([frozen('Etc/UTC'), follower], [frozen('America/New_York'), follower]);
+  expect(followers).toMatchObject([
+    { name: 'load', later: { slot: '2027-12-06T04:00:00Z', change: 'added' } },
+  ]);
 });

@@ -1,8 +1,11 @@
-/** Finds what a pause, a freeze or a last date of a predecessor does to its follower, apart from the window's firings. */
+/**
+ * Finds what a pause, a freeze or a last date of a predecessor does to its follower after the window, which is the week
+ * whose firings a diff lists. If `extract` gets a last date next month, `load` ends then too.
+ */
 
 import { asDecidedEntry } from '#core/forecast/entries.ts';
 import { nextSlotOfVerdict } from '#core/model/verdict.ts';
-import { type Instant, instant } from '#core/time/instant.ts';
+import { type Instant, instant, later } from '#core/time/instant.ts';
 import { YEAR } from '#core/time/units.ts';
 import type { Window } from '#review/diff/compare/firings/firings.ts';
 import { firstOnlyIn } from '#review/diff/compare/firings/later-change.ts';
@@ -26,62 +29,71 @@ function skipsSlots({ isPaused, timing }: ChainLink): boolean {
   return isPaused || Boolean(timing.calendar?.exclusions.length);
 }
 
+function hasSameSlots({ timing: base }: ChainLink, { timing: head }: ChainLink): boolean {
+  return base.resolved === head.resolved && base.zone.name === head.zone.name;
+}
+
+/** The first time at which two versions of a predecessor differ. A new, removed or paused one differs at once. */
 function firstDifference(
-  old: ChainLink | undefined,
-  fresh: ChainLink | undefined,
+  base: ChainLink | undefined,
+  head: ChainLink | undefined,
   now: Instant,
 ): Instant | undefined {
-  if (old === undefined || fresh === undefined || old.isPaused !== fresh.isPaused) return now;
-  if (old.timing.resolved === fresh.timing.resolved) return undefined;
-  return earliestOf([firstOnlyIn(old.timing, fresh.timing, now), firstOnlyIn(fresh.timing, old.timing, now)]);
+  if (base === undefined || head === undefined || base.isPaused !== head.isPaused) return now;
+  if (hasSameSlots(base, head)) return undefined;
+  return earliestOf([firstOnlyIn(base.timing, head.timing, now), firstOnlyIn(head.timing, base.timing, now)]);
 }
 
 /** The time from which the predecessors may release other slots than before. */
-function predecessorsDifferFrom(old: ChainLink, fresh: ChainLink, now: Instant): Instant | undefined {
-  const before = predecessorsOf(old);
-  const after = predecessorsOf(fresh);
-  if (![...before, ...after].some(skipsSlots)) return undefined;
-  const longer = before.length > after.length ? before : after;
-  return earliestOf(longer.map((_, index) => firstDifference(before[index], after[index], now)));
+function predecessorsDifferFrom(base: ChainLink, head: ChainLink, now: Instant): Instant | undefined {
+  const inBase = predecessorsOf(base);
+  const inHead = predecessorsOf(head);
+  // Predecessors that skip no slot release every slot of the follower, at whatever times they run.
+  if (![...inBase, ...inHead].some(skipsSlots)) return undefined;
+  const longer = inBase.length > inHead.length ? inBase : inHead;
+  return earliestOf(longer.map((_, index) => firstDifference(inBase[index], inHead[index], now)));
 }
 
-function startsInYear(follower: ChainLink, after: Instant): ReadonlySet<Instant> {
-  const found = new Set<Instant>();
-  let slot = follower.nextStart(after);
-  while (slot !== undefined && slot <= after + YEAR) {
-    found.add(slot);
-    slot = follower.nextStart(slot);
+/** The slots that start in the year from this time on, including one at that very time. */
+function startsInYear(follower: ChainLink, from: Instant): ReadonlySet<Instant> {
+  const slots = new Set<Instant>();
+  let start = follower.nextStart(instant(from - 1));
+  while (start !== undefined && start.slot < from + YEAR) {
+    slots.add(start.slot);
+    start = follower.nextStart(start.slot);
   }
-  return found;
+  return slots;
 }
 
 /** The first slot after the window that only one side's predecessors release. */
 export function laterRelease(
-  old: ChainLink | undefined,
-  fresh: ChainLink | undefined,
+  base: ChainLink | undefined,
+  head: ChainLink | undefined,
   { now, until }: Window,
 ): LaterChange | undefined {
-  if (old === undefined || fresh === undefined || old.timing.resolved !== fresh.timing.resolved)
-    return undefined;
+  // An edit of the follower's own times is compared like that of any other schedule.
+  if (base === undefined || head === undefined || !hasSameSlots(base, head)) return undefined;
   // If a side never starts, the firings or the next slot already show the change.
-  if (old.nextStart(now) === undefined || fresh.nextStart(now) === undefined) return undefined;
-  const differsFrom = predecessorsDifferFrom(old, fresh, now);
+  if (base.nextStart(now) === undefined || head.nextStart(now) === undefined) return undefined;
+  const differsFrom = predecessorsDifferFrom(base, head, now);
   if (differsFrom === undefined) return undefined;
-  const from = instant(Math.max(until, differsFrom - 1));
-  const before = startsInYear(old, from);
-  const after = startsInYear(fresh, from);
-  const removed = [...before].find((start) => !after.has(start));
-  const added = [...after].find((start) => !before.has(start));
+
+  const afterWindow = instant(until + 1);
+  const from = later(afterWindow, differsFrom);
+  const baseStarts = startsInYear(base, from);
+  const headStarts = startsInYear(head, from);
+  const removed = [...baseStarts].find((slot) => !headStarts.has(slot));
+  const added = [...headStarts].find((slot) => !baseStarts.has(slot));
   const slot = earliestOf([removed, added]);
   if (slot === undefined) return undefined;
   return {
     slot,
     change: slot === removed ? 'removed' : 'added',
     oppositeSlot: slot === removed ? added : removed,
-    isEnd: fresh.nextStart(until) === undefined,
-    zone: fresh.timing.zone,
-    before: startsInYear(old, instant(slot - 1)).size,
-    after: startsInYear(fresh, instant(slot - 1)).size,
+    isEnd: head.nextStart(until) === undefined,
+    zone: head.timing.zone,
+    before: startsInYear(base, slot).size,
+    after: startsInYear(head, slot).size,
   };
 }
 
@@ -89,7 +101,7 @@ export function laterRelease(
 function nextStartOf(side: DiffedSchedule | undefined, follower: ChainLink | undefined): Instant | undefined {
   const next = nextSlotOfVerdict(side?.changes.verdict);
   if (next === undefined || follower === undefined || follower.isReleased(next)) return next;
-  return follower.nextStart(next);
+  return follower.nextStart(next)?.slot;
 }
 
 /** Returns undefined unless the schedule is a follower on one side. */

@@ -1,20 +1,30 @@
-/** Predicts which slots of a follower start, assuming that every run of its predecessors succeeds. */
+/**
+ * Predicts which slots of a follower start, assuming that every run of its predecessors succeeds at once. A slot is lost
+ * only because a predecessor has no run: it is paused, frozen or has ended.
+ */
 
 import type { Predecessor } from '#core/after/predecessor.ts';
 import { timingOf } from '#core/decide/entry-timing.ts';
 import { type AnyEntry, asDecidedEntry } from '#core/forecast/entries.ts';
+import { ignoresAfter } from '#core/kind/after-annotation.ts';
 import type { Schedule } from '#core/kind/kind.ts';
-import { AFTER_ANNOTATION } from '#core/object/annotations.ts';
 import { memoized } from '#core/object/memoized.ts';
+import { exclusionAt } from '#core/slot/calendar/excluded-time.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
-import { type Instant, instant } from '#core/time/instant.ts';
+import { type Instant, instant, later } from '#core/time/instant.ts';
 import { YEAR } from '#core/time/units.ts';
 
 /** Ends the search for a follower that never starts, such as one on Sundays whose predecessor excludes Sundays. */
 const MAX_REACH = 10 * YEAR;
 
-/** One schedule in a chain of followers. */
+/** A slot that starts, and the time at which it does. That is later than the slot if it has to wait. */
+interface Start {
+  readonly slot: Instant;
+  readonly at: Instant;
+}
+
+/** The forecast of one schedule in a chain of followers. */
 export interface ChainLink {
   readonly timing: Timing;
   readonly isPaused: boolean;
@@ -22,70 +32,74 @@ export interface ChainLink {
   readonly isCutOff: boolean;
   /** Undefined at the top of the chain, and for a predecessor that is missing, invalid or unreadable. */
   readonly predecessor: ChainLink | undefined;
-  /** Whether the predecessor releases this slot. */
+  /** Whether the predecessor releases this slot in time. */
   readonly isReleased: (slot: Instant) => boolean;
   /** The first slot after that time which starts. */
-  readonly nextStart: (after: Instant) => Instant | undefined;
+  readonly nextStart: (after: Instant) => Start | undefined;
 }
 
 /** Returns undefined unless the schedule is a valid follower. */
 export type FollowerFinder = (entry: AnyEntry | undefined) => ChainLink | undefined;
 
-/** If Kubernetes runs a CronJob, its annotation `after` has no effect, and opening the schedule reports that. */
-function ignoresAfter({ findings }: Schedule): boolean {
-  return findings.some(({ code, path }) => code === 'InvalidField' && path[2] === AFTER_ANNOTATION);
-}
-
+/**
+ * @param named what the schedule's annotation leads to. It says which slot is needed.
+ * @param predecessor the forecast of that same schedule. It says when that slot starts.
+ */
 function openLink(
-  { suspended, deadlineSeconds }: Schedule,
+  { suspended, deadlineSeconds = Infinity }: Schedule,
   timing: Timing,
-  wait: Predecessor | undefined,
+  named: Predecessor | undefined,
   predecessor: ChainLink | undefined,
   now: Instant,
 ): ChainLink {
-  const isCutOff = wait?.problem !== undefined || predecessor?.isCutOff === true;
+  const isCutOff = named?.problem !== undefined || predecessor?.isCutOff === true;
 
-  /** The earliest slot of the predecessor whose success counts for this slot. */
-  function releaseOf(slot: Instant): Instant | undefined {
+  /** The time at which a slot could start if it waited for ever. Undefined if no success ever comes. */
+  function releaseTime(slot: Instant): Instant | undefined {
     if (isCutOff) return undefined;
-    const needed = wait?.needed(slot);
-    if (predecessor === undefined || needed === undefined || needed <= now) return slot;
-    return predecessor.nextStart(instant(needed - 1));
+    const needed = named?.needed(slot);
+    if (predecessor === undefined || needed === undefined) return slot;
+    // A past slot has run, unless it was excluded. A new exclusion does not undo this morning's success.
+    const wasSkipped = (): boolean =>
+      exclusionAt(predecessor.timing, needed) !== undefined && named?.releasedAt(slot) === undefined;
+    if (needed <= now && !wasSkipped()) return slot;
+    // The needed slot counts, and so does any later one.
+    const start = predecessor.nextStart(instant(needed - 1));
+    return start && later(slot, start.at);
   }
 
   /**
    * `extract` is daily, and frozen from Monday to Wednesday. Thursday's run still releases Monday's slot of a weekly
    * follower. A daily follower loses three slots, because Thursday's run belongs to its slot on Thursday.
    */
-  function isInTime(slot: Instant, release: Instant): boolean {
-    if (release <= slot) return true;
-    if (release > slot + (deadlineSeconds ?? Infinity)) return false;
+  function isInTime(slot: Instant, releasedAt: Instant): boolean {
+    if (releasedAt === slot) return true;
+    if (releasedAt > slot + deadlineSeconds) return false;
     const next = firstAfter(timing, slot);
-    const neededByNext = next && wait?.needed(next);
-    return neededByNext === undefined || release < neededByNext;
+    const neededByNext = next && named?.needed(next);
+    return neededByNext === undefined || releasedAt < neededByNext;
   }
 
   function isReleased(slot: Instant): boolean {
-    const release = releaseOf(slot);
-    return release !== undefined && isInTime(slot, release);
+    const releasedAt = releaseTime(slot);
+    return releasedAt !== undefined && isInTime(slot, releasedAt);
   }
 
-  function searchStart(after: Instant): Instant | undefined {
+  function searchStart(after: Instant): Start | undefined {
     let slot = suspended ? undefined : firstAfter(timing, after);
     while (slot !== undefined) {
-      const release = releaseOf(slot);
-      if (release === undefined) return undefined;
-      if (isInTime(slot, release)) return slot;
-      if (release > now + MAX_REACH) return undefined;
+      const releasedAt = releaseTime(slot);
+      if (releasedAt === undefined) return undefined;
+      if (isInTime(slot, releasedAt)) return { slot, at: releasedAt };
+      if (releasedAt > now + MAX_REACH) return undefined;
       // Of the slots before the release, only the last one can still be waiting.
-      slot = latestAtOrBefore(timing, release, slot) ?? firstAfter(timing, slot);
+      slot = latestAtOrBefore(timing, releasedAt, slot) ?? firstAfter(timing, slot);
     }
     return undefined;
   }
 
-  const starts = new Map<Instant, Instant | undefined>();
-  const nextStart = (after: Instant): Instant | undefined =>
-    memoized(starts, after, () => searchStart(after));
+  const starts = new Map<Instant, Start | undefined>();
+  const nextStart = (after: Instant): Start | undefined => memoized(starts, after, () => searchStart(after));
   return { timing, isPaused: suspended, isCutOff, predecessor, isReleased, nextStart };
 }
 
@@ -93,13 +107,14 @@ function openLink(
 export function followerFinder(now: Instant): FollowerFinder {
   const links = new WeakMap<Schedule, ChainLink>();
 
-  function openPredecessor(wait: Predecessor | undefined): ChainLink | undefined {
-    const runs = wait?.problem === undefined ? wait?.read() : undefined;
-    if (runs === undefined) return undefined;
-    const { schedule, timing } = runs;
+  function forecastOf(named: Predecessor | undefined): ChainLink | undefined {
+    if (named === undefined || named.problem !== undefined) return undefined;
+    const opened = named.read();
+    if (opened === undefined) return undefined;
+    const { schedule, timing } = opened;
     return memoized(links, schedule, () => {
-      const above = ignoresAfter(schedule) ? undefined : wait?.above();
-      return openLink(schedule, timing, above, openPredecessor(above), now);
+      const above = ignoresAfter(schedule) ? undefined : named.above();
+      return openLink(schedule, timing, above, forecastOf(above), now);
     });
   }
 
@@ -109,7 +124,7 @@ export function followerFinder(now: Instant): FollowerFinder {
     if (entry?.predecessor === undefined || timing === undefined) return undefined;
     const { schedule, predecessor } = entry;
     return memoized(links, schedule, () =>
-      openLink(schedule, timing, predecessor, openPredecessor(predecessor), now),
+      openLink(schedule, timing, predecessor, forecastOf(predecessor), now),
     );
   };
 }

@@ -1,0 +1,41 @@
+/** Turns the health of the schedules into changes of the stored run history. */
+
+import type { StoredHistory } from '#app/history/open-history.ts';
+import type { HistoryUpdates } from '#app/history/save-history.ts';
+import { incompleteReason, typeId } from '#core/model/observed.ts';
+import { compareKeys, keyId } from '#core/object/key.ts';
+import { keyOfId } from '#health/notify/alerts.ts';
+import type { ScheduleHealth } from '#health/status/health.ts';
+import type { Tick } from './tick.ts';
+
+/** Whether a complete list shows that the schedule no longer exists. */
+function isDeleted(id: string, { observed }: Tick, existing: ReadonlyMap<string, unknown>): boolean {
+  if (existing.has(id)) return false;
+  const key = keyOfId(id);
+  const listing = observed.get(typeId(key));
+  return listing?.state === 'read'
+    ? incompleteReason(listing, key.namespace) === undefined && !listing.unreadable?.length
+    : listing?.state === 'absent';
+}
+
+/**
+ * Removes the histories of schedules that no longer exist.
+ * @param existing the listed schedules, by `keyId`
+ */
+export function deletedHistories(
+  history: StoredHistory | undefined,
+  tick: Tick,
+  existing: ReadonlyMap<string, unknown>,
+): HistoryUpdates {
+  const unselected = new Set(tick.leftOut.map(keyId));
+  const stored = [...(history?.homes.keys() ?? [])];
+  const deleted = stored.filter((id) => !unselected.has(id) && isDeleted(id, tick, existing));
+  return new Map(deleted.map((id) => [id, undefined]));
+}
+
+/** Sorting by key puts the schedules of a namespace on the same pages. */
+export function changedHistories(rows: readonly ScheduleHealth[]): HistoryUpdates {
+  const changed = rows.filter(({ isHistoryNew }) => isHistoryNew);
+  changed.sort((a, b) => compareKeys(a.key, b.key));
+  return new Map(changed.map(({ key, history }) => [keyId(key), history]));
+}
