@@ -1,10 +1,14 @@
-/** Packs the files that the image runs, in the form that the chart's files/loader.cjs reads. */
+/**
+ * Packs Minutehand's built code, so that `install` can store it in ConfigMaps. The archive is one line of JSON with
+ * each file's path and length, and then the files, all compressed. The chart's files/loader.cjs unpacks it.
+ */
 
 import { hash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { constants, zstdCompressSync } from 'node:zlib';
 
+/** The build defines this. It does not exist when the source runs directly, as in tests. */
 declare const IS_BUILT: true | undefined;
 
 /** The directory of the bundle. The build copies the chart into it, so both have the same version. */
@@ -14,10 +18,13 @@ const BUILD_DIRECTORY: string = join(
 );
 export const BUILT_CHART: string = join(BUILD_DIRECTORY, 'chart');
 
-/** A request has a part in base64, which is a third larger. By default, nginx rejects a request above 1 MiB. */
+/**
+ * Each part is sent in one request, in base64, which is a third larger. An nginx proxy rejects more than 1 MiB by
+ * default.
+ */
 const PART_BYTES = 600_000;
 /** Higher levels take seconds, and save a twentieth. Every tick unpacks the archive, which takes twice as long with Brotli. */
-const LEVEL = 15;
+const ZSTD_LEVEL = 15;
 
 export interface ProgramArchive {
   readonly sha256: string;
@@ -36,7 +43,7 @@ export function packProgram(directory: string = BUILD_DIRECTORY): ProgramArchive
   const files = paths.map((path) => ({ path, bytes: readFileSync(join(directory, path)) }));
   const index = JSON.stringify(files.map(({ path, bytes }) => [path, bytes.length]));
   const archive = Buffer.concat([Buffer.from(`${index}\n`), ...files.map(({ bytes }) => bytes)]);
-  const packed = zstdCompressSync(archive, { params: { [constants.ZSTD_c_compressionLevel]: LEVEL } });
+  const packed = zstdCompressSync(archive, { params: { [constants.ZSTD_c_compressionLevel]: ZSTD_LEVEL } });
   const parts: string[] = [];
   for (let start = 0; start < packed.length; start += PART_BYTES)
     parts.push(packed.toString('base64', start, start + PART_BYTES));

@@ -1,4 +1,4 @@
-/** Reads the directory of an export, and rejects one whose files an export would replace or hide. */
+/** Reads the directory of `install --export`, and rejects one that has files which the export would replace or hide. */
 
 import { invalidOptions, type MinutehandError } from '#app/result.ts';
 import { isGenerated } from '#source/files/export-header.ts';
@@ -17,7 +17,7 @@ export interface ExportDirectory {
   readonly texts: ReadonlyMap<string, string>;
 }
 
-export function unchanged(problem: string): MinutehandError {
+export function nothingChangedError(problem: string): MinutehandError {
   return invalidOptions(`nothing was changed: ${problem}`);
 }
 
@@ -35,7 +35,7 @@ function listEntries(cwd: string, name: string): FlatDirectory {
     return readFlatDirectory(cwd, name);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    throw unchanged(`${name} is not a readable directory (${code}); name another one`);
+    throw nothingChangedError(`${name} is not a readable directory (${code}); name another one`);
   }
 }
 
@@ -44,7 +44,9 @@ function readEntry({ name, readText }: FlatEntry, directory: string): string {
     return readText();
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    throw unchanged(`${shownPath(directory, name)} is not a readable file (${code}); repair or move it`);
+    throw nothingChangedError(
+      `${shownPath(directory, name)} is not a readable file (${code}); repair or move it`,
+    );
   }
 }
 
@@ -52,14 +54,17 @@ function hasGeneratedFile({ texts }: ExportDirectory): boolean {
   return GENERATED_FILES.some((file) => isGenerated(texts.get(file) ?? ''));
 }
 
-/** An export can repair its own file that was emptied, because nothing is lost then. */
+/**
+ * Rejects a file that has a generated file's name but not its header. An empty one in an export may be replaced,
+ * because nothing is lost.
+ */
 function assertOwnsGeneratedFiles(directory: ExportDirectory, entries: readonly FlatEntry[]): void {
   for (const entry of entries.filter(({ name }) => GENERATED_FILES.includes(name))) {
     const text = directory.texts.get(entry.name) ?? '';
     const isEmptied = text.trim() === '' && hasGeneratedFile(directory);
     if (entry.isFile && (isGenerated(text) || isEmptied)) continue;
     const file = shownPath(directory.name, entry.name);
-    throw unchanged(`${file} was not written by an export; move it, or name another directory`);
+    throw nothingChangedError(`${file} was not written by an export; move it, or name another directory`);
   }
 }
 
@@ -71,7 +76,7 @@ function assertHasNoOtherManifests(directory: ExportDirectory, entries: readonly
     return entry.isDirectory || /\.(ya?ml|json)$/.test(name) || KUSTOMIZATION_NAMES.includes(name);
   });
   if (other === undefined) return;
-  throw unchanged(
+  throw nothingChangedError(
     `${directory.name} has ${other.name}, and an export needs a directory without other manifests; name a new directory`,
   );
 }
@@ -85,10 +90,13 @@ export function readExportDirectory(cwd: string, name: string): ExportDirectory 
   assertOwnsGeneratedFiles(directory, entries);
 
   const kustomization = kustomizationIn(directory) ?? '';
+  // A kustomization that lists all generated files shows an export, even if those files were deleted.
   const isExport =
     hasGeneratedFile(directory) || GENERATED_FILES.every((file) => kustomization.includes(file));
   if (!isExport) assertHasNoOtherManifests(directory, entries);
   if (isExport && !texts.has(VALUES_FILE))
-    throw unchanged(`${name} has an export, but no ${VALUES_FILE}; restore that file, such as from Git`);
+    throw nothingChangedError(
+      `${name} has an export, but no ${VALUES_FILE}; restore that file, such as from Git`,
+    );
   return directory;
 }

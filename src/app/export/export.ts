@@ -58,14 +58,16 @@ async function readEarlierExport(ports: Ports, { name, texts }: ExportDirectory)
   const manifest = await readManifest(ports, texts.get(MAIN_FILE) ?? '');
   const labels = manifest.ticks?.configMap.object.metadata.labels;
   const earlierVersion = labels?.['app.kubernetes.io/version'] ?? null;
-  if (earlierVersion !== null && earlierVersion.localeCompare(VERSION, 'en', { numeric: true }) > 0)
+  const isExportNewer =
+    earlierVersion !== null && earlierVersion.localeCompare(VERSION, 'en', { numeric: true }) > 0;
+  if (isExportNewer)
     throw rejected(
       `nothing was changed: ${name} has Minutehand ${earlierVersion}, but this command is ${VERSION}; update the command, or go back with git revert`,
     );
   return { earlierVersion, earlierSummary: summarize(ports, manifest) ?? null };
 }
 
-async function locatedErrors(ports: Ports, { name, texts }: ExportDirectory): Promise<readonly string[]> {
+async function locateValueErrors(ports: Ports, { name, texts }: ExportDirectory): Promise<readonly string[]> {
   const text = texts.get(VALUES_FILE);
   if (text === undefined) return [];
   const schema: Json = JSON.parse(await ports.readText(`${BUILT_CHART}/values.schema.json`));
@@ -78,7 +80,8 @@ async function renderChart(
   values: JsonObject,
   program: ProgramArchive,
 ): Promise<string> {
-  // Helm reads an existing file itself, and runs in its directory, because it would split a path at each comma.
+  // Helm reads an existing values.yaml itself. It runs in the file's directory, because it would split a path such as
+  // a,b/values.yaml at the comma. A first export passes the values on standard input.
   const hasFile = directory.texts.has(VALUES_FILE);
   const cwd = hasFile ? directory.path : ports.cwd;
   const helm = openHelm({
@@ -99,7 +102,7 @@ async function renderChart(
   const rendering = await helm.attempt(args, hasFile ? undefined : values);
   if (ports.isStopped()) throw new MinutehandError('Stopped');
   if (rendering.ok) return rendering.output;
-  const errors = await locatedErrors(ports, directory);
+  const errors = await locateValueErrors(ports, directory);
   if (errors.length > 0)
     throw new MinutehandError(
       'InvalidOptions',

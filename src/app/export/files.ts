@@ -14,6 +14,7 @@ export interface YamlWriter {
   readonly toYaml: (value: unknown) => string;
 }
 
+/** The namespace and the CRDs, which must remain when Minutehand is removed. */
 const KEPT_FILE = 'kept.yaml';
 const PROGRAM_FILE = 'program.yaml';
 export const MAIN_FILE = 'minutehand.yaml';
@@ -23,7 +24,7 @@ export const GENERATED_FILES: readonly string[] = [KEPT_FILE, PROGRAM_FILE, MAIN
 const KEPT_WARNING =
   '# Deleting these objects deletes all Plans and Backups. Never run kubectl delete on this file, or with -k.\n';
 
-/** It holds the user's Secrets, and the Leases with the run history. */
+/** Flux and Argo CD must never prune the namespace: it holds the user's Secrets, and the Leases with the run history. */
 const NAMESPACE: KubeObject = {
   apiVersion: 'v1',
   kind: 'Namespace',
@@ -36,7 +37,10 @@ const NAMESPACE: KubeObject = {
   },
 };
 
-/** A part is too large for a client-side apply. Argo CD would otherwise prune the old program before it applies the new one. */
+/**
+ * For the ConfigMaps with the parts of the program. A part is too large for a client-side apply. Without PruneLast,
+ * Argo CD would prune the old program before it applies the new one.
+ */
 const PART_ANNOTATIONS = { 'argocd.argoproj.io/sync-options': 'ServerSideApply=true,PruneLast=true' };
 
 export function kustomizationText({ toYaml }: YamlWriter): string {
@@ -44,27 +48,33 @@ export function kustomizationText({ toYaml }: YamlWriter): string {
   return toYaml({ ...type, resources: GENERATED_FILES });
 }
 
-/** An export cannot see whether another operator has installed its CRD, which Flux would replace. */
+/**
+ * Tells Flux to create the CRD only if it is missing, because an export cannot see whether another operator has
+ * installed it. The CRD of the strategies is always applied.
+ */
 function yieldingToOperator(crd: KubeObject): KubeObject {
   if (textAt(crd.spec, 'group') === JOB_BACKUP_STRATEGY.group) return crd;
   const annotations = { ...crd.metadata.annotations, 'kustomize.toolkit.fluxcd.io/ssa': 'IfNotPresent' };
   return { ...crd, metadata: { ...crd.metadata, annotations } };
 }
 
-/** The scripts of the strategies would hide the roles from a review. */
+/**
+ * Chooses the file for a YAML document. The strategies get their own, because their long scripts would hide the roles
+ * from a reviewer.
+ */
 function fileOf(document: string): string {
   if (/^kind: CustomResourceDefinition$/m.test(document)) return KEPT_FILE;
   return /^kind: JobBackupStrategy$/m.test(document) ? STRATEGIES_FILE : MAIN_FILE;
 }
 
-function streamOf({ toYaml }: YamlWriter, objects: readonly KubeObject[]): string {
+function toYamlDocuments({ toYaml }: YamlWriter, objects: readonly KubeObject[]): string {
   return objects.map((one) => `---\n${toYaml(one)}`).join('');
 }
 
 function keptText(writer: YamlWriter, documents: string): string {
   const crds = parseFile('the chart', documents).objects.map(({ object }) => yieldingToOperator(object));
   crds.sort((a, b) => compareText(a.metadata.name, b.metadata.name));
-  return KEPT_WARNING + streamOf(writer, [NAMESPACE, ...crds]);
+  return KEPT_WARNING + toYamlDocuments(writer, [NAMESPACE, ...crds]);
 }
 
 function crdKindsIn(files: ReadonlyMap<string, string>): readonly string[] {
@@ -81,7 +91,7 @@ export function removedCrds(
   return crdKindsIn(earlier).filter((kind) => !kept.includes(kind));
 }
 
-/** @param program undefined with an own image */
+/** Returns the text of each file, by name. `program` is undefined if the ticks run the user's own image. */
 export function generatedFiles(
   writer: YamlWriter,
   rendered: string,
@@ -93,7 +103,7 @@ export function generatedFiles(
   const parts = program ? programParts(program, { annotations: PART_ANNOTATIONS }) : [];
   const bodies = {
     [KEPT_FILE]: keptText(writer, textOf(KEPT_FILE)),
-    [PROGRAM_FILE]: streamOf(writer, parts),
+    [PROGRAM_FILE]: toYamlDocuments(writer, parts),
     [MAIN_FILE]: textOf(MAIN_FILE),
     [STRATEGIES_FILE]: textOf(STRATEGIES_FILE),
   };

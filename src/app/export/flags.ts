@@ -20,10 +20,10 @@ export function assertFlagsApply(flags: RejectedFlags, directory: string): void 
     throw invalidOptions(
       `--slack cannot be used with --export, which writes no Secret; put the URL into a Secret of your own, and set notifications.existingSecret in ${file}`,
     );
-  const ofValues = VALUE_FLAGS.find(isGiven);
-  if (ofValues)
-    throw invalidOptions(`--${ofValues} cannot be used with --export; put the values into ${file}`);
-  const ofCluster = CLUSTER_FLAGS.find(isGiven);
-  if (ofCluster)
-    throw invalidOptions(`--${ofCluster} cannot be used with --export, which uses no cluster; remove it`);
+  const valueFlag = VALUE_FLAGS.find(isGiven);
+  if (valueFlag)
+    throw invalidOptions(`--${valueFlag} cannot be used with --export; put the values into ${file}`);
+  const clusterFlag = CLUSTER_FLAGS.find(isGiven);
+  if (clusterFlag)
+    throw invalidOptions(`--${clusterFlag} cannot be used with --export, which uses no cluster; remove it`);
 }

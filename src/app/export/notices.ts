@@ -4,7 +4,7 @@ import type { ReleaseSummary } from '#app/install/summary.ts';
 import { type Notice, notice } from '#app/result.ts';
 import { listed } from '#core/text/plural.ts';
 
-const FIRST_NOTES: readonly Notice[] = [
+const FIRST_EXPORT_NOTES: readonly Notice[] = [
   notice(
     'an export cannot see your cluster; on Cozystack or OpenShift, first set the values in docs/guides/export.md#platforms',
   ),
@@ -45,5 +45,5 @@ export function exportNotices(
 ): readonly Notice[] {
   const texts = [...warningsOf(after, before), ...crdWarnings(removedCrds)];
   const warnings = texts.map((one) => notice(one, 'warning'));
-  return before === null ? [...warnings, ...FIRST_NOTES] : warnings;
+  return before === null ? [...warnings, ...FIRST_EXPORT_NOTES] : warnings;
 }

@@ -9,7 +9,7 @@ import { itemsAt, memberAt, objectAt } from '#core/object/value-at.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { parseDocuments } from '#source/parse-data.ts';
 
-/** It never quotes a value, which may be a secret. */
+/** Its texts never quote a value, which may be a secret. */
 interface Mistake {
   readonly path: FieldPath;
   readonly what: string;
@@ -63,6 +63,7 @@ function unknownKey(key: string, known: JsonObject, path: FieldPath): Mistake {
 function mistakesOfMembers(value: JsonObject, schema: Json, path: FieldPath): readonly Mistake[] {
   const known = objectAt(schema, 'properties');
   return Object.entries(value).flatMap(([key, member]) => {
+    // As in JSON Schema, the rule is the member's schema, or true if anything is allowed, or false if the key is not.
     const rule = memberAt(known, key) ?? memberAt(schema, 'additionalProperties') ?? true;
     return rule === false ? unknownKey(key, known, [...path, key]) : mistakesIn(member, rule, [...path, key]);
   });

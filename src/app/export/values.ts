@@ -11,9 +11,10 @@ import { sameValue } from '#core/object/canonical.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { asObject, fieldAt, scalarTextsAt } from '#core/object/value-at.ts';
 import { parseData, parseDocuments } from '#source/parse-data.ts';
-import { type ExportDirectory, shownPath, unchanged, VALUES_FILE } from './directory.ts';
+import { type ExportDirectory, nothingChangedError, shownPath, VALUES_FILE } from './directory.ts';
 import type { YamlWriter } from './files.ts';
 
+/** The flags from which the first export creates values.yaml. Later exports read that file. */
 export type FirstFlags = Pick<ValueFlags, 'bucket' | 'jobsIn'>;
 
 const NOTHING_GIVEN: GivenValues = { args: [], removals: [], names: () => false };
@@ -29,7 +30,10 @@ function withFlags(values: JsonObject, { bucket, jobsIn = [] }: Partial<FirstFla
   return nextValues(values, { bucket, jobsIn, slackUrl: undefined, given: NOTHING_GIVEN });
 }
 
-/** A script can repeat the first command, as long as the file agrees with its flags. */
+/**
+ * Whether the flags disagree with the values. Flags that agree are accepted, so that a script can repeat its first
+ * command.
+ */
 function wouldChange(values: JsonObject, flags: Partial<FirstFlags>): boolean {
   return !sameValue(withFlags(values, flags), withFlags(values, {}));
 }
@@ -37,14 +41,18 @@ function wouldChange(values: JsonObject, flags: Partial<FirstFlags>): boolean {
 function createValues({ bucket, jobsIn }: FirstFlags): JsonObject {
   if (bucket !== undefined && jobsIn.length === 0)
     throw invalidOptions('--bucket needs the namespace of your databases; add --jobs-in NAMESPACE');
-  return withFlags(firstValues(false), { bucket, jobsIn });
+  // An export cannot see the cluster.
+  const hasForeignBackupApi = false;
+  return withFlags(firstValues(hasForeignBackupApi), { bucket, jobsIn });
 }
 
-/** Helm 3 and 4 handle duplicate keys and multiple documents differently. */
+/** Rejects duplicate keys and multiple documents, because Helm 3 and 4 handle them differently. */
 function parseValues(file: string, text: string): JsonObject {
   const error = parseData(file, text).diagnostics.find(isError);
   if (error)
-    throw unchanged(`${file}:${error.place?.line ?? 1}: ${withoutUrlPaths(error.what)}; correct the file`);
+    throw nothingChangedError(
+      `${file}:${error.place?.line ?? 1}: ${withoutUrlPaths(error.what)}; correct the file`,
+    );
   // Like Helm, this reads "no" and "off" as false.
   const [document] = parseDocuments(file, text, 'kubectl');
   return asObject(document?.value);
@@ -56,20 +64,23 @@ export function readValues({ name, texts }: ExportDirectory, flags: FirstFlags):
   if (text === undefined) return createValues(flags);
   const values = parseValues(file, text);
   if (wouldChange(values, { bucket: flags.bucket }))
-    throw unchanged(
+    throw nothingChangedError(
       `--bucket only creates ${file}; set backups.bucket there, and repeat the command without flags`,
     );
   // With an empty list, --jobs-in would change nothing, but would seem to limit the export to its namespace.
   const permitted = scalarTextsAt(values, 'workloadNamespaces');
   const isListed = flags.jobsIn.every((namespace) => permitted.includes(namespace));
   if (!isListed || wouldChange(values, { jobsIn: flags.jobsIn }))
-    throw unchanged(
+    throw nothingChangedError(
       `--jobs-in only creates ${file}; there, add the namespace to workloadNamespaces and cronJob to handover, and repeat the command without flags`,
     );
   return values;
 }
 
-/** The APIs that the chart would see in the cluster. Without Cozystack's, it would render four more of that platform's CRDs. */
+/**
+ * The APIs that the chart would see in the cluster. `crds.backupClass: false` is the setting for Cozystack, so it
+ * implies that platform's API. Without the API, the chart would render four more of Cozystack's CRDs.
+ */
 export function assumedApis(values: JsonObject): readonly string[] {
   const listed = scalarTextsAt(values, 'export', 'apiVersions');
   return fieldAt(values, 'crds', 'backupClass') === false ? [...listed, COZYSTACK_API] : listed;
@@ -80,16 +91,19 @@ export function assertHasNoSecret({ objects }: Manifest, file: string): void {
   const secret = objects.find(({ kind }) => kind === 'Secret');
   if (secret === undefined) return;
   const group = secret.metadata.name.replace('minutehand-', '');
-  throw unchanged(
+  throw nothingChangedError(
     `${group}.url in ${file} would put a secret into Git; move the URL to the key url of a Secret, and name that in ${group}.existingSecret`,
   );
 }
 
-/** The classes turn substitution off, because their commands can have variables of the shell. */
+/**
+ * Rejects a bucket such as `backups/${cluster}`. The chart turns off Flux's substitution of variables in BackupClasses,
+ * because their commands can have variables of the shell.
+ */
 export function assertHasNoVariable({ backups }: ReleaseSummary, file: string): void {
   const destination = backups.find((one) => one.includes('${'));
   if (destination === undefined) return;
-  throw unchanged(
+  throw nothingChangedError(
     `the destination ${destination} in ${file} has a variable, which Flux does not substitute in classes; write its value, and give each cluster its own export`,
   );
 }

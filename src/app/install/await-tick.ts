@@ -1,3 +1,5 @@
+/** Waits for a successful tick after an installation, and finds the cause if there is none. */
+
 import { type CauseReporter, causeReporter } from '#app/cause-reporter.ts';
 import { objectsIn } from '#app/load/list.ts';
 import type { OpenedStore, Ports } from '#app/ports.ts';
@@ -23,7 +25,7 @@ export interface AwaitedTick {
   readonly cause: string | null;
 }
 
-/** Oldest first. Undefined if they cannot be read, as while the API server restarts. */
+/** Lists the Jobs of the ticks, oldest first. Undefined if they cannot be read, as while the API server restarts. */
 async function listTicks(store: OpenedStore): Promise<readonly KubeObject[] | undefined> {
   const listing = await store.listLabelled({ type: JOB, namespace: RELEASE, labels: {} });
   if (listing.state !== 'read' || listing.incomplete?.size) return undefined;
@@ -51,7 +53,7 @@ function isPermanentFailure({ status }: KubeObject): boolean {
 interface Tick extends AwaitedTick {
   readonly isPermanentFailure: boolean;
   /** A rejection from before the wait, which the change may have fixed. */
-  readonly isEarlier?: boolean;
+  readonly isOldRejection?: boolean;
 }
 
 async function readTick(store: OpenedStore, job: KubeObject): Promise<Tick> {
@@ -67,29 +69,30 @@ async function readTick(store: OpenedStore, job: KubeObject): Promise<Tick> {
 }
 
 /**
- * Returns a function that reads the ticks that have started since its first call, oldest first. Without one, it returns
- * the tick whose Job was rejected.
+ * Returns a function that reads the ticks that have started since its first call, oldest first. If none has started
+ * because the cluster rejects the Job, it returns one pending tick with that cause.
  */
 function newTickReader(store: OpenedStore): () => Promise<readonly Tick[]> {
-  let earlier: ReadonlySet<string> | undefined;
-  let earlierRejection: string | undefined;
+  let oldJobNames: ReadonlySet<string> | undefined;
+  /** The resourceVersion of the rejection's event when the wait began, or '' without one. A repeat changes it. */
+  let oldRejectionVersion: string | undefined;
   return async () => {
     const jobs = await listTicks(store);
     if (jobs === undefined) return [];
-    earlier ??= new Set(jobs.map(({ metadata }) => metadata.name));
-    const fresh = jobs.filter(({ metadata }) => !earlier?.has(metadata.name));
+    oldJobNames ??= new Set(jobs.map(({ metadata }) => metadata.name));
+    const fresh = jobs.filter(({ metadata }) => !oldJobNames?.has(metadata.name));
     if (fresh.length > 0) return Promise.all(fresh.map((job) => readTick(store, job)));
     const rejection = await readRejection(store, jobs);
-    earlierRejection ??= rejection?.metadata.resourceVersion ?? '';
+    oldRejectionVersion ??= rejection?.metadata.resourceVersion ?? '';
     if (rejection === undefined) return [];
     const cause = `the cluster has rejected the tick's Job: ${eventText(rejection)}`;
-    const isEarlier = rejection.metadata.resourceVersion === earlierRejection;
-    return [{ result: 'pending', job: null, cause, isPermanentFailure: false, isEarlier }];
+    const isOldRejection = rejection.metadata.resourceVersion === oldRejectionVersion;
+    return [{ result: 'pending', job: null, cause, isPermanentFailure: false, isOldRejection }];
   };
 }
 
-function reportCause(report: CauseReporter, { job, cause, isEarlier }: Tick): void {
-  if (cause === null || isEarlier) return;
+function reportCause(report: CauseReporter, { job, cause, isOldRejection }: Tick): void {
+  if (cause === null || isOldRejection) return;
   const subject = job === null ? '' : `Job ${RELEASE}/${job}: `;
   report(cause, `${subject}${cause}; waiting for the next tick`);
 }
@@ -101,8 +104,8 @@ function mostRelevant(ticks: readonly Tick[]): Tick | undefined {
 }
 
 /**
- * Waits for the success of a tick that starts from now on, because an earlier one ran the old program. It outlasts a
- * failure, because the first pull of an image can exceed the pod's deadline.
+ * Waits for the success of a tick that starts from now on, because an earlier one ran the old program. It keeps waiting
+ * after a failed tick, because the first pull of an image can exceed the pod's deadline.
  */
 export async function awaitTick(store: OpenedStore, ports: Ports, seconds: number): Promise<AwaitedTick> {
   const end = performance.now() + seconds * 1000;

@@ -3,8 +3,9 @@ import { BUCKET_SYNTAX, REJECTED_TYPE } from '#backups/storage/bucket.ts';
 
 /** A login, a port or a query would become part of the bucket's name or prefix. */
 const S3_URL = /^s3:\/\/[\w.-]+(\/[^:?#]*)?$/i;
+/** White space before the first colon or slash, as in "my bucket/backups". */
 const NAME_WITH_SPACE = /^[^:/]*\s/;
-/** The pods reject such a URI. */
+/** A path with `..`, as in backups/../other. The backup pods reject it. */
 const PARENT_DIRECTORY = /(^|[:/])\.\.(\/|$)/;
 
 /**

@@ -1,4 +1,4 @@
-/** Finds the chats that a revision adds or changes. */
+/** Finds the chats that a Helm revision adds or changes. A chat is a sink that people read, such as Slack. */
 
 import type { SinkSettings } from '#app/config/config.ts';
 import { isChatSink } from '#app/notify/sink-policy.ts';
@@ -22,8 +22,11 @@ interface Chat {
   readonly destination: Json;
 }
 
-/** The manifest has the content of the chart's own Secret, but only the name of another. */
-function urlOf(sink: SinkSettings, { objects, ticks }: Manifest): Json {
+/**
+ * Returns a value that changes when the sink's URL or its source does. For the chart's own Secret it includes the
+ * content. For the user's Secret, the manifest has only the name and the key.
+ */
+function urlIdentityOf(sink: SinkSettings, { objects, ticks }: Manifest): Json {
   const source = urlSecret(sink, ticks?.cronJob);
   if (source === undefined) return sink.urlFile ?? urlVariable(sink, ticks?.cronJob) ?? sink.urlEnv ?? null;
   const secret = objects.find(({ kind, metadata }) => kind === SECRET.kind && metadata.name === source.name);
@@ -36,7 +39,7 @@ function chatsOf(manifest: Manifest | undefined): readonly Chat[] {
   const sinks = installation.config.notifications?.sinks ?? [];
   return sinks
     .filter(isChatSink)
-    .map((sink) => ({ sink, destination: [sink.name, sink.type, urlOf(sink, manifest)] }));
+    .map((sink) => ({ sink, destination: [sink.name, sink.type, urlIdentityOf(sink, manifest)] }));
 }
 
 export function compareChats(earlier: Manifest | undefined, next: Manifest): ChatChanges {

@@ -1,4 +1,4 @@
-/** Builds commands for the user to paste. They name the cluster as the user has. */
+/** Builds commands for the user to paste. They repeat the user's `--kubeconfig` and `--context`. */
 
 import { clusterFlagsOf } from '#app/cluster-flags.ts';
 import { shellQuote } from '#core/text/shell-quote.ts';

@@ -1,4 +1,7 @@
-/** Writes in the order namespace, program, Helm, clean-up, so that no tick lacks its program. */
+/**
+ * Writes a prepared revision to the cluster. The namespace and the program's ConfigMaps come before Helm's upgrade, and
+ * old programs are deleted after it, so that no tick lacks its program.
+ */
 
 import { MinutehandError, notice } from '#app/result.ts';
 import type { Json } from '#core/object/object.ts';
@@ -12,6 +15,8 @@ import { deleteUnusedPrograms, storeProgram } from './stored-program.ts';
 import { undoAdvice } from './way-back.ts';
 
 const CONTINUE = 'to continue, repeat the command';
+/** Helm 4's error for a field that another manager has changed, such as `suspend` after a kubectl patch. */
+const FIELD_CONFLICT = /\bconflicts? with "/;
 
 interface DeployOptions {
   readonly forcesConflicts: boolean;
@@ -24,10 +29,13 @@ export interface Deployment {
   readonly notes: string;
 }
 
-/** Left-over parts harm nothing, and the next run tries again. */
+/**
+ * Gives the program's ConfigMaps their owner, and deletes unused ones. A failure is only a warning, because left-over
+ * ConfigMaps harm nothing and the next install tries again.
+ */
 async function cleanUp({ ports, store, helm }: InstallSession, { program }: NextRevision): Promise<void> {
   try {
-    // The owner of the parts may exist only now.
+    // Their owner is the release's ConfigMap, which Helm has only just created in a first installation.
     if (program) await storeProgram(store, program);
     await deleteUnusedPrograms(store, helm);
   } catch (error) {
@@ -46,7 +54,7 @@ function interruptionBeforeChange({ earlier }: InstallSession): MinutehandError 
 function fixOf({ ports }: InstallSession, problem: string, latest: Revision): string {
   if (isChanging(latest)) return 'to continue, undo the change, and then repeat the command';
   if (ports.isStopped()) return CONTINUE;
-  if (!/\bconflicts? with "/.test(problem)) return 'fix: correct that, and repeat the command';
+  if (!FIELD_CONFLICT.test(problem)) return 'fix: correct that, and repeat the command';
   return 'fix: to overwrite the changes of others, such as a pause of the ticks, repeat the command with --force-conflicts';
 }
 
@@ -60,7 +68,8 @@ async function failureOf(
   const revisions = await readRevisions(session.helm).catch(() => undefined);
   if (revisions === undefined) return helmError('Rejected', summary, problem, [CONTINUE]);
   const latest = revisions.at(-1);
-  if (latest === undefined || latest.number === previous?.number)
+  const hasNewRevision = latest !== undefined && latest.number !== previous?.number;
+  if (!hasNewRevision)
     return isStopped
       ? interruptionBeforeChange(session)
       : helmError('Rejected', 'Helm changed nothing', problem);

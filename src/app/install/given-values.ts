@@ -17,7 +17,7 @@ export interface ValueOptions {
 export interface GivenValues {
   /** For `helm template` and `helm upgrade`, whose standard input has the earlier values. */
   readonly args: readonly string[];
-  /** The paths to take out of the earlier values. */
+  /** The keys of `--set KEY=null` to take out of the earlier values, each as a path such as ['backups', 'bucket']. */
   readonly removals: readonly (readonly string[])[];
   /** Whether the user names a value, such as `image.tag`. */
   readonly names: (key: string) => boolean;
@@ -29,13 +29,17 @@ interface Assignment {
   readonly path: readonly string[];
 }
 
-/** A comma ends an assignment, unless it is escaped or in a list. */
+/** Splits `a=1,b={x,y}` into `a=1` and `b={x,y}`: a comma ends an assignment, unless it is escaped or in a list. */
 const ASSIGNMENT = /(?:\\.|=\{.*?\}|[^,])+/gs;
 
-/** Helm's error would repeat the text, which may be a secret URL or the part after its comma. */
+/**
+ * Rejects text without a key before Helm does, because Helm's error would repeat it, and it may be part of a secret
+ * URL.
+ */
 function readAssignment(text: string): Assignment {
   const [, key] = /^([^=:]+)=/.exec(text) ?? [];
   if (key === undefined) throw invalidOptions('--set needs KEY=VALUE; write a comma in a value as \\,');
+  // A dot separates keys, unless a backslash escapes it.
   const path = key.split(/(?<!\\)\./).map((one) => one.replaceAll('\\.', '.'));
   return { text, key, path };
 }
@@ -50,7 +54,7 @@ async function readValuesFile({ readText }: Pick<Ports, 'readText'>, path: strin
   }
 }
 
-function isEmpty(value: Json | undefined): boolean {
+function isUnsetOrEmpty(value: Json | undefined): boolean {
   return typeof value === 'object'
     ? Object.keys(value ?? {}).length === 0
     : value === undefined || value === '';
@@ -65,10 +69,11 @@ export async function readGivenValues(
   const documents = await Promise.all(files.map((path) => readValuesFile(ports, path)));
   const defaults = await readValuesFile(ports, `${chart}/values.yaml`);
 
-  // Helm uses null to remove a default. If there is none, it can keep the null, which the chart's schema rejects.
+  // Helm uses `--set KEY=null` to remove a default. If the key has none, Helm can keep the null, which the chart's
+  // schema rejects. Such a key is removed from the earlier values instead.
   function isRemoval({ text, key, path }: Assignment): boolean {
     if (text !== `${key}=null` || key.includes('[')) return false;
-    return [defaults, ...documents].every((one) => isEmpty(valueAt(one, path)));
+    return [defaults, ...documents].every((one) => isUnsetOrEmpty(valueAt(one, path)));
   }
   function names(wanted: string): boolean {
     const isInFile = documents.some((one) => valueAt(one, wanted.split('.')) !== undefined);

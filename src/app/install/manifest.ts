@@ -1,4 +1,4 @@
-/** Reads what a release does from its manifest, which has the result of all defaults and flags. */
+/** Reads what a release does from its manifest: the YAML that Helm has rendered from all defaults and flags. */
 
 import { type Candidate, candidatesAmong, DEFAULT_INSTALLATION } from '#app/load/installation.ts';
 import type { Ports } from '#app/ports.ts';
@@ -34,13 +34,16 @@ function keysIn(manifests: readonly string[]): readonly ObjectKey[] {
   return distinctBy(keys, keyId);
 }
 
-/** The objects that only the first manifests have. It leaves out CRDs, which must never be deleted. */
+/** The objects that are in `manifests` but not in `others`. It leaves out CRDs, which must never be deleted. */
 export function objectsOnlyIn(manifests: readonly string[], others: readonly string[]): readonly ObjectKey[] {
   const kept = new Set(keysIn(others).map(keyId));
   return keysIn(manifests).filter((key) => key.kind !== 'CustomResourceDefinition' && !kept.has(keyId(key)));
 }
 
-/** Whether the ticks run the program in ConfigMaps, and not an own image. */
+/**
+ * Whether the ticks run the program that `install` stores in ConfigMaps. Only then does the chart's _program.tpl set a
+ * `command`, which starts the loader. The user's own image runs its entry point.
+ */
 export function hasStoredProgram({ ticks }: Manifest): boolean {
   return itemsAt(tickContainer(ticks?.cronJob), 'command').length > 0;
 }
@@ -49,13 +52,14 @@ export function summaryScheduleOf({ objects }: Manifest): string | undefined {
   return textAt(objects.find(sendsSummary)?.spec, 'schedule');
 }
 
-/** Empty means all that the release watches. */
+/** The value `workloadNamespaces`: where the release may create Jobs. An empty list means every watched namespace. */
 export function workloadNamespacesOf({ ticks }: Manifest): readonly string[] {
   const text = textAt(ticks?.configMap.object['data'] as Json, 'workloadNamespaces') ?? '';
   return text.split(' ').filter(Boolean);
 }
 
-export function namespacesOf(manifest: Manifest): readonly string[] {
+/** The namespaces that must exist before Helm applies the manifest: those that it lists, and those of its objects. */
+export function requiredNamespacesOf(manifest: Manifest): readonly string[] {
   const { objects, ticks } = manifest;
   const permitted = workloadNamespacesOf(manifest);
   const ofObjects = objects.map(({ metadata }) => metadata.namespace ?? '');
@@ -90,8 +94,10 @@ export function namespacesGranting(
 export function destinationsOf({ objects }: Manifest): readonly string[] {
   const classes = objects.filter(({ kind }) => kind === 'BackupClass');
   const destinations = classes.flatMap(({ spec }) => {
+    // The chart's templates/backups.yaml gives all entries of a class the same strategy and parameters.
     const entry = objectAt(spec, 'strategies', 0);
-    // A class on a volume ignores its parameter `bucket`.
+    // That template ends the strategy's name with the destination, as in postgres-s3 or postgres-volume. A class on a
+    // volume ignores its parameter `bucket`.
     const isOnVolume = textAt(entry, 'strategyRef', 'name')?.endsWith('-volume');
     if (isOnVolume) return `claim ${textAt(entry, 'parameters', 'claim')}`;
     return textAt(entry, 'parameters', 'bucket') ?? [];

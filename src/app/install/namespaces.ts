@@ -11,8 +11,8 @@ import { type ClusterChoice, commandText } from './commands.ts';
 import { RELEASE } from './helm.ts';
 import type { ValueFlags } from './values.ts';
 
-/** Helm's `--set` would not read such a name as text. */
-const NOT_TEXT = /^(\d+|true|false|null)$/;
+/** Helm's `--set` would read a namespace such as 2027 or true as a number or a boolean, and not as a name. */
+const NUMBER_OR_KEYWORD = /^(\d+|true|false|null)$/;
 
 interface Host {
   readonly store: OpenedStore;
@@ -34,7 +34,8 @@ export async function findMissingNamespaces(
     const namespace = await readIfExists(store, NAMESPACE, name);
     const isTerminating = namespace?.metadata.deletionTimestamp !== undefined;
     // The command creates the release's own namespace.
-    if (isTerminating || (namespace === undefined && name !== RELEASE)) missing.push({ name, isTerminating });
+    const isAbsent = namespace === undefined && name !== RELEASE;
+    if (isTerminating || isAbsent) missing.push({ name, isTerminating });
   }
   return missing;
 }
@@ -104,7 +105,7 @@ function watchedListError(
 ): MinutehandError {
   const problem = `nothing was changed: ${deletionText(deleted)}, and must be taken out of config.namespaces`;
   const create = `before you repeat the command, run ${creationCommands(cluster, deleted).join(' && ')}`;
-  if (remaining.some((name) => NOT_TEXT.test(name)))
+  if (remaining.some((name) => NUMBER_OR_KEYWORD.test(name)))
     return invalidOptions(problem, [`fix: ${create}`, 'or set config.namespaces in a file of --values']);
   const ofJobs = jobsIn.flatMap((name) => ['--jobs-in', name]);
   const setting = `config.namespaces={${remaining.join(',')}}`;
@@ -120,16 +121,18 @@ function dropWarning(cluster: ClusterChoice, deleted: MissingNamespace): Notice 
 }
 
 /**
- * Drops the deleted namespaces from the stored `workloadNamespaces`. It never empties a list, because an empty one means
- * all namespaces. A name or a list that the call itself gives is left to `assertNamespacesExist`.
+ * Drops the deleted namespaces from the stored `workloadNamespaces`. It never empties a list, because an empty one
+ * means all namespaces. `assertNamespacesExist` checks the names that come from `--jobs-in`, `--set` or `--values`.
  */
 export async function dropDeletedNamespaces(
   { store, cluster }: Host,
   values: JsonObject,
   flags: ValueFlags,
 ): Promise<{ readonly values: JsonObject; readonly warnings: readonly Notice[] }> {
-  async function readList(key: string) {
-    const names = flags.given.names(key) ? [] : scalarTextsAt(values, ...key.split('.'));
+  /** Divides the list at `key` into the deleted and the remaining namespaces. It throws if all were deleted. */
+  async function splitStoredList(key: string) {
+    const isReplacedByUser = flags.given.names(key);
+    const names = isReplacedByUser ? [] : scalarTextsAt(values, ...key.split('.'));
     const stored = names.filter((name) => name !== RELEASE && !flags.jobsIn.includes(name));
     const deleted = await findMissingNamespaces(store, stored);
     const remaining = without(names, deleted);
@@ -137,8 +140,8 @@ export async function dropDeletedNamespaces(
     return { deleted, remaining };
   }
 
-  const permitted = await readList('workloadNamespaces');
-  const watched = await readList('config.namespaces');
+  const permitted = await splitStoredList('workloadNamespaces');
+  const watched = await splitStoredList('config.namespaces');
   if (watched.deleted.length > 0) throw watchedListError(cluster, watched.remaining, watched.deleted, flags);
   if (permitted.deleted.length === 0) return { values, warnings: [] };
   return {

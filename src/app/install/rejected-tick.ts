@@ -1,4 +1,4 @@
-/** A tick's Job that a policy or a quota rejects leaves only an event about the CronJob. */
+/** Finds out whether a policy or a quota has rejected a tick's Job. That leaves only an event about the CronJob. */
 
 import { CRON_JOB } from '#app/load/cluster-installation.ts';
 import { objectsIn } from '#app/load/list.ts';
@@ -10,7 +10,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { eventTime, warningsAbout } from '#kubernetes/pods/pod-cause.ts';
 import { RELEASE } from './helm.ts';
 
-/** Returns the latest rejection, unless the CronJob or one of its Jobs was created after it. */
+/** Returns the event of the latest rejection. It is outdated if the CronJob or one of its Jobs was created after it. */
 export async function readRejection(
   store: OpenedStore,
   jobs: readonly KubeObject[],
@@ -21,6 +21,9 @@ export async function readRejection(
   if (rejection === undefined) return undefined;
   const cronJob = await store.get(CRON_JOB, keyIn(CRON_JOB, RELEASE, RELEASE));
   const created = cronJob.state === 'found' ? [cronJob.object, ...jobs] : jobs;
-  const rejectedAt = eventTime(rejection) ?? Number.POSITIVE_INFINITY;
-  return created.some((one) => (createdAt(one) ?? 0) > rejectedAt) ? undefined : rejection;
+  const rejectedAt = eventTime(rejection);
+  if (rejectedAt === undefined) return rejection;
+  const creationTimes = created.flatMap((one) => createdAt(one) ?? []);
+  const isOutdated = creationTimes.some((time) => time > rejectedAt);
+  return isOutdated ? undefined : rejection;
 }

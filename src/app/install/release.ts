@@ -9,7 +9,10 @@ import { asObject, itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
 import { readIfExists } from './cluster.ts';
 import { type Helm, helmError, RELEASE } from './helm.ts';
 
-/** Helm marks a failed revision as superseded too, if a rollback from it fails. Only its description stays. */
+/**
+ * The descriptions of revisions that never worked, such as: Upgrade "minutehand" failed. The status is not enough,
+ * because Helm marks a failed revision as superseded if a rollback from it fails.
+ */
 const NEVER_DEPLOYED = /^(\w+ "[^"]*" failed|Preparing upgrade|Initial install underway)/;
 
 export interface Revision {
@@ -19,11 +22,12 @@ export interface Revision {
   readonly description: string;
 }
 
+/** The revision that an upgrade builds on, as `workingRevision` chooses it. */
 export interface Release extends Revision {
   /** The values that the user has set. */
   readonly values: JsonObject;
   readonly manifest: string;
-  /** A later one after a failed or interrupted change. */
+  /** The newest revision. It differs from this one after a failed or interrupted change. */
   readonly latest: Revision;
 }
 
@@ -59,8 +63,8 @@ export function isChanging({ status }: Revision): boolean {
 }
 
 /**
- * Finds the revision whose values count, which is never a failed upgrade. A failed rollback can leave only superseded
- * ones. If none has worked, it is the first installation.
+ * Finds the revision whose values an upgrade keeps: the deployed one, and never a failed upgrade. After a failed
+ * rollback none is deployed, so the last that has worked counts. If none has, the failed first installation does.
  */
 export function workingRevision(revisions: readonly Revision[]): Revision | undefined {
   if (revisions.at(-1)?.status === 'uninstalled') return undefined;
@@ -86,7 +90,8 @@ function assertIsOurs(configMap: KubeObject): void {
 }
 
 function assertIsNoDowngrade({ version }: Revision): void {
-  if (version.localeCompare(VERSION, 'en', { numeric: true }) <= 0) return;
+  const isClusterNewer = version.localeCompare(VERSION, 'en', { numeric: true }) > 0;
+  if (!isClusterNewer) return;
   throw rejected(
     `the cluster has Minutehand ${version}, but this command is ${VERSION}; update the command, or go back with helm rollback`,
   );

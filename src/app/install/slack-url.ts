@@ -1,12 +1,17 @@
 import { urlProblem } from '#app/config/parsers.ts';
 import { invalidOptions } from '#app/result.ts';
 
-/** The chart is stricter than the parser of URLs, and its error would name a value that the user has not set. */
+/** The URLs that the chart accepts. */
+const HTTP_URL_WITHOUT_FRAGMENT = /^https?:\/\/[^#]+$/;
+
+/** Undefined for a valid URL. */
 function slackUrlProblem(url: string): string | undefined {
   if (/\s/.test(url)) return 'must be one URL';
   const problem = urlProblem(url);
-  if (problem !== undefined || /^https?:\/\/[^#]+$/.test(url)) return problem;
-  return 'must start with https:// or http://, and contain no #';
+  if (problem !== undefined) return problem;
+  // The chart is stricter than `urlProblem`, and its error would name notifications.url instead of --slack.
+  if (!HTTP_URL_WITHOUT_FRAGMENT.test(url)) return 'must start with https:// or http://, and contain no #';
+  return undefined;
 }
 
 /** Checks the value of `--slack`. Its errors do not repeat the URL, which is a secret. */

@@ -1,4 +1,7 @@
-/** Keeps the program in immutable ConfigMaps, whose names the chart's _program.tpl derives from the checksum. */
+/**
+ * Stores Minutehand's own code in the cluster, so that ticks need no image of it. Each part of the archive is one
+ * immutable ConfigMap, whose name the chart's _program.tpl derives from the checksum.
+ */
 
 import { CONFIG_MAP } from '#app/load/installation.ts';
 import { objectsIn } from '#app/load/list.ts';
@@ -20,6 +23,7 @@ function namePrefix(sha256: string): string {
   return `${RELEASE}-program-${sha256.slice(0, 12)}-`;
 }
 
+/** `result` is undefined if the store does not support the write. */
 function assertWritten(result: WriteResult | undefined, { metadata }: KubeObject): void {
   if (result === undefined || result.ok) return;
   const problem = `the ConfigMap ${metadata.name} cannot be written: ${result.failure.message}`;
@@ -29,20 +33,23 @@ function assertWritten(result: WriteResult | undefined, { metadata }: KubeObject
 async function deletePart(store: OpenedStore, part: KubeObject): Promise<void> {
   const { uid = '', resourceVersion = '' } = part.metadata;
   const result = await store.delete(CONFIG_MAP, keyOf(part), { uid, resourceVersion });
-  if (result.ok || result.failure.kind !== 'gone') assertWritten(result, part);
+  const wasAlreadyGone = !result.ok && result.failure.kind === 'gone';
+  if (!wasAlreadyGone) assertWritten(result, part);
 }
 
 async function storePart(store: OpenedStore, part: KubeObject): Promise<void> {
   const live = await readIfExists(store, CONFIG_MAP, part.metadata.name);
   const isIntact = live && live['data'] === undefined && sameValue(live['binaryData'], part['binaryData']);
   if (!isIntact) {
+    // An immutable ConfigMap can only be replaced.
     if (live) await deletePart(store, live);
     return assertWritten(await store.create(CONFIG_MAP, part), part);
   }
   const owners = part.metadata.ownerReferences;
   if (sameValue(live.metadata.ownerReferences, owners)) return;
   const patch = { metadata: { ownerReferences: (owners ?? null) as Json } };
-  assertWritten(await store.mergePatch?.(CONFIG_MAP, keyOf(live), live.metadata.uid ?? '', patch), part);
+  const result = await store.mergePatch?.(CONFIG_MAP, keyOf(live), live.metadata.uid ?? '', patch);
+  assertWritten(result, part);
 }
 
 export function programParts(

@@ -1,3 +1,5 @@
+/** Summarizes a release from its manifest, for the preview and the JSON output of `install`. */
+
 import type { Config, SinkSettings } from '#app/config/config.ts';
 import type { FoundInstallation } from '#app/load/installation.ts';
 import { alertAfterOf, hasDefaultWait } from '#app/notify/sink-policy.ts';
@@ -16,14 +18,15 @@ import {
 
 export interface AlertSummary {
   readonly type: string;
+  /** The wait: how long a schedule must be without a success before the sink gets an alert. */
   readonly alertAfterSeconds: number;
-  /** A chat without `alertAfter`, whose wait also depends on the job's runs. */
+  /** True for a chat without `alertAfter`. Its wait also depends on the schedule's runs. */
   readonly defaultWait: boolean;
-  /** The sink's own, and those of all sinks. */
+  /** The sink's own exclusions, and those of `notifications.excludeNamespaces` that apply to it. */
   readonly excludeNamespaces: readonly string[];
 }
 
-/** What a release does, and what its account may do. It has no URL. */
+/** What a release does, and what its service account may do. It contains no sink's URL, so it is safe to print. */
 export interface ReleaseSummary {
   readonly image: string;
   /** The program is in ConfigMaps. */
@@ -46,6 +49,7 @@ export interface ReleaseSummary {
 }
 
 function summarizeSink(sink: SinkSettings, config: Config): AlertSummary {
+  // The shared exclusions do not apply to a sink that lists its namespaces.
   const shared = sink.namespaces ? [] : (config.notifications?.excludeNamespaces ?? []);
   return {
     type: sink.type,

@@ -13,7 +13,10 @@ import { RELEASE } from './helm.ts';
 const REPLACE_URL =
   'if the URL is wrong, repeat the command with --slack -, or correct it in your own Secret';
 
-/** It copies the live CronJob, because `helm template` does not know the cluster's platform. */
+/**
+ * The test's Job is a copy of the live CronJob, and not of the rendered one, because `helm template` does not know the
+ * cluster's platform.
+ */
 export async function testChats(
   host: TestHost,
   chats: readonly SinkSettings[],
@@ -42,6 +45,7 @@ export function testNotices(
     names,
   });
   // The chart gives this name to the sink of --slack.
-  const replacement = admitted && names.includes('default') ? [notice(REPLACE_URL)] : [];
+  const hasSlackFailed = admitted && names.includes('default');
+  const replacement = hasSlackFailed ? [notice(REPLACE_URL)] : [];
   return [...problems, ...replacement, notice(`to test again, run ${command}`)];
 }

@@ -1,4 +1,4 @@
-/** Applies the short flags of `install` to the values of the release. */
+/** Applies `--slack`, `--bucket` and `--jobs-in` to the Helm values of the release. */
 
 import { invalidOptions, rejected } from '#app/result.ts';
 import { VERSION } from '#app/version.ts';
@@ -11,17 +11,24 @@ export interface ValueFlags {
   readonly slackUrl: string | undefined;
   readonly bucket: string | undefined;
   readonly jobsIn: readonly string[];
+  /** From `--set` and `--values`. */
   readonly given: GivenValues;
   /** The answer to the question about `health.podLogs`, if it was asked. */
   readonly podLogs?: boolean;
 }
 
+/**
+ * A trial is a suspended release without an image or a stored program, whose user runs the ticks on their own machine.
+ */
 export function isTrial(values: JsonObject): boolean {
   const hasProgram = textAt(values, 'image', 'repository') || textAt(values, 'program', 'sha256');
   return memberAt(values, 'suspend') === true && !hasProgram;
 }
 
-/** A first installation watches, and leaves the schedules of each operator to that operator. */
+/**
+ * A first installation only watches, and leaves the schedules of each operator to that operator. `hasForeignBackupApi`
+ * means that a platform such as Cozystack provides the BackupClass CRD.
+ */
 export function firstValues(hasForeignBackupApi: boolean): JsonObject {
   const config = { snapshotSchedule: 'observe', etcdDefragPolicy: 'observe' };
   const values = { health: { enabled: true }, config };
@@ -43,7 +50,7 @@ function createsJobs(values: JsonObject): boolean {
   return hasBackups || modes.includes('manage') || scalarTextsAt(values, 'handover').includes('cronJob');
 }
 
-function withoutTrial(values: JsonObject): JsonObject {
+function withTrialEnded(values: JsonObject): JsonObject {
   if (!isTrial(values)) return values;
   const { suspend: _suspend, ...resumed } = values;
   if (scalarTextsAt(values, 'workloadNamespaces').length > 0) return resumed;
@@ -56,8 +63,8 @@ function withJobsIn(values: JsonObject, namespaces: readonly string[]): JsonObje
   let result: JsonObject = { ...values, handover: union(scalarTextsAt(values, 'handover'), ['cronJob']) };
   const permitted = scalarTextsAt(values, 'workloadNamespaces');
   // An empty list permits every namespace. Adding one name would stop the Jobs in the others.
-  if (permitted.length > 0 || !createsJobs(values))
-    result = { ...result, workloadNamespaces: union(permitted, namespaces) };
+  const runsJobsEverywhere = permitted.length === 0 && createsJobs(values);
+  if (!runsJobsEverywhere) result = { ...result, workloadNamespaces: union(permitted, namespaces) };
   const watched = scalarTextsAt(values, 'config', 'namespaces');
   if (watched.length > 0) result = withMembers(result, 'config', { namespaces: union(watched, namespaces) });
   return result;
@@ -87,7 +94,7 @@ export function setsPodLogs(earlier: JsonObject | undefined, given: GivenValues)
 
 export function nextValues(earlier: JsonObject, flags: ValueFlags): JsonObject {
   const { bucket, jobsIn, given, podLogs } = flags;
-  let values = withoutTrial(earlier);
+  let values = withTrialEnded(earlier);
   values = withJobsIn(values, jobsIn);
   values = given.removals.reduce(withoutValue, values);
   values = withSlack(values, flags);
@@ -96,8 +103,9 @@ export function nextValues(earlier: JsonObject, flags: ValueFlags): JsonObject {
 }
 
 /**
- * An own image's tag follows the chart, so ticks would pull one that was never pushed. A pinned tag or digest would keep
- * the old program under the new configuration.
+ * An upgrade of a release with the user's own image must name the new image. By default the tag follows the chart's
+ * version, so ticks would pull one that was never pushed. A pinned tag or digest would keep the old program under the
+ * new configuration.
  */
 export function assertImageIsChosen(earlier: JsonObject, earlierVersion: string, flags: ValueFlags): void {
   const repository = textAt(earlier, 'image', 'repository');

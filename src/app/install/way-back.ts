@@ -1,4 +1,7 @@
-/** Builds the rollback or uninstall commands for a failed install, based on the current cluster state. */
+/**
+ * Builds the rollback or uninstall commands for a failed install, based on the current cluster state. `purpose` is the
+ * opening of the advice, such as "to undo it". To hand back a schedule is to end its handover.
+ */
 
 import { hasGaps, objectsIn } from '#app/load/list.ts';
 import { MinutehandError, type Notice, notice } from '#app/result.ts';
@@ -8,7 +11,7 @@ import type { JsonObject, ObjectKey } from '#core/object/object.ts';
 import { memberAt, scalarTextsAt } from '#core/object/value-at.ts';
 import { type ClusterChoice, commandText } from './commands.ts';
 import { conflictArguments, isHelm3, RELEASE } from './helm.ts';
-import { namespacesOf, objectsOnlyIn, readManifest } from './manifest.ts';
+import { objectsOnlyIn, readManifest, requiredNamespacesOf } from './manifest.ts';
 import { creationCommands, findMissingNamespaces } from './namespaces.ts';
 import type { InstallSession } from './prepare.ts';
 import {
@@ -48,16 +51,17 @@ function deletionCommands(cluster: ClusterChoice, keys: readonly ObjectKey[]): r
  * Helm 3 rejects a rollback if an object exists that the latest revision lacks, and a failed upgrade has not deleted such
  * objects. The rollback creates them again.
  */
-async function findObstacles(
+async function findRollbackObstacles(
   { helm }: InstallSession,
   target: Release,
   latest: Revision,
 ): Promise<readonly ObjectKey[]> {
   if (latest.status === 'deployed' || !(await isHelm3(helm))) return [];
-  return objectsOnlyIn([target.manifest], [await readManifestText(helm, latest)]);
+  const latestManifest = await readManifestText(helm, latest);
+  return objectsOnlyIn([target.manifest], [latestManifest]);
 }
 
-/** Under Helm 4 it always forces conflicts, as Helm 3 does, because any edit with kubectl would stop it halfway. */
+/** Under Helm 4 the command forces conflicts, as Helm 3 always does. Otherwise a kubectl edit would stop it halfway. */
 async function rollbackAdvice(
   session: InstallSession,
   purpose: string,
@@ -66,10 +70,10 @@ async function rollbackAdvice(
 ): Promise<readonly string[]> {
   const { ports, store, helm, cluster } = session;
   const manifest = await readManifest(ports, target.manifest);
-  const missing = await findMissingNamespaces(store, namespacesOf(manifest));
+  const missing = await findMissingNamespaces(store, requiredNamespacesOf(manifest));
   const commands = [
     ...creationCommands(cluster, missing),
-    ...deletionCommands(cluster, await findObstacles(session, target, latest)),
+    ...deletionCommands(cluster, await findRollbackObstacles(session, target, latest)),
     rollbackCommand(cluster, target, await conflictArguments(helm)),
   ];
   const resumes = memberAt(target.values, 'suspend') === true ? '' : ', so it resumes paused ticks';
@@ -96,8 +100,11 @@ async function findHandovers(
   return selected.sort((a, b) => compareKeys(a.key, b.key));
 }
 
-/** Without the value `handover`, the release has no hook. Helm accepts no upgrade while the release is changing. */
-function afterHandBack(cluster: ClusterChoice, values: JsonObject, latest: Revision): string {
+/**
+ * The chart has an uninstall hook only with the value `handover`, so the advice first removes that value. That takes an
+ * upgrade, which Helm rejects while the release is changing.
+ */
+function adviceAfterHandBack(cluster: ClusterChoice, values: JsonObject, latest: Revision): string {
   const uninstall = uninstallCommand(cluster);
   if (scalarTextsAt(values, 'handover').length === 0) return `then run ${uninstall}`;
   if (isChanging(latest)) return 'then repeat the command, which prints the uninstall';
@@ -111,7 +118,10 @@ function afterHandBack(cluster: ClusterChoice, values: JsonObject, latest: Revis
   return `then run ${removeHook} && ${uninstall}`;
 }
 
-/** The uninstall's hook looks for handovers, but from a tick's pod, which may be unable to start. This takes its place. */
+/**
+ * The chart's uninstall hook checks for handovers in a tick's pod, which may be unable to start after a failed install.
+ * This function therefore makes that check itself, and advises `--no-hooks` if there are none.
+ */
 async function uninstallAdvice(
   session: InstallSession,
   purpose: string,
@@ -124,12 +134,12 @@ async function uninstallAdvice(
   return [
     `${purpose}, first hand back these schedules, or they stay suspended:`,
     ...handovers.map(({ key, handBack }) => `${keyText(key)}: ${handBack}`),
-    afterHandBack(cluster, values, latest),
+    adviceAfterHandBack(cluster, values, latest),
   ];
 }
 
 /** An API error while building the advice must not hide the original failure. */
-async function adviceOr(plain: string, advice: Promise<readonly string[]>): Promise<readonly string[]> {
+async function adviceOrPlain(plain: string, advice: Promise<readonly string[]>): Promise<readonly string[]> {
   try {
     return await advice;
   } catch (error) {
@@ -138,13 +148,13 @@ async function adviceOr(plain: string, advice: Promise<readonly string[]>): Prom
   }
 }
 
-function checkedUninstall(
+function uninstallAdviceOrPlain(
   session: InstallSession,
   purpose: string,
   latest: Revision,
 ): Promise<readonly string[]> {
   const plain = `${purpose}, run ${uninstallCommand(session.cluster)}`;
-  return adviceOr(plain, uninstallAdvice(session, purpose, latest));
+  return adviceOrPlain(plain, uninstallAdvice(session, purpose, latest));
 }
 
 /** Returns the steps to roll back to the last working revision, or to uninstall if there is none. */
@@ -154,9 +164,9 @@ export function undoAdvice(
   latest: Revision,
 ): Promise<readonly string[]> {
   const { cluster, earlier } = session;
-  if (earlier === undefined || !hasWorked(earlier)) return checkedUninstall(session, purpose, latest);
+  if (earlier === undefined || !hasWorked(earlier)) return uninstallAdviceOrPlain(session, purpose, latest);
   const plain = `${purpose}, run ${rollbackCommand(cluster, earlier)}`;
-  return adviceOr(plain, rollbackAdvice(session, purpose, earlier, latest));
+  return adviceOrPlain(plain, rollbackAdvice(session, purpose, earlier, latest));
 }
 
 /** Helm compares an upgrade with the last deployed revision, so it keeps what only a failed one has created, such as a role. */
@@ -178,7 +188,7 @@ export async function assertIsNotChanging(session: InstallSession): Promise<void
   const latest = session.earlier?.latest;
   if (latest === undefined || !isChanging(latest)) return;
   if (latest.status === 'uninstalling') {
-    const finish = await checkedUninstall(session, 'to finish it', latest);
+    const finish = await uninstallAdviceOrPlain(session, 'to finish it', latest);
     const keep = await undoAdvice(session, 'to keep the release', latest);
     throw new MinutehandError(
       'Rejected',

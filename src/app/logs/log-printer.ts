@@ -1,4 +1,7 @@
-/** Reads each attempt of each container to its end, and passes on its lines. */
+/**
+ * Reads the logs of a run's containers to their ends, and passes on their lines. An attempt is one start of a
+ * container: each restart begins a new one, with its own log.
+ */
 
 import type { Session } from '#app/load/session.ts';
 import type { Optional } from '#app/options.ts';
@@ -29,13 +32,16 @@ export type LogOptions = Optional<{
   onLines: (lines: readonly LogLine[]) => unknown;
 }>;
 
+/** The progress in the log of one attempt, which can take several requests. */
 interface Reading {
   readonly log: AttemptLog;
   readonly reader: LogReader;
+  /** Settles when the latest request has ended. */
   done: Promise<void>;
-  isOpen: boolean;
+  isRequestOpen: boolean;
   /** No further request can give a line. */
   isFinal: boolean;
+  /** The result of the latest request that has ended. */
   result?: LogResult;
 }
 
@@ -66,6 +72,7 @@ export type LogPrinter = ReturnType<typeof logPrinter>;
 
 /** @param say shows a notice, unless it has been shown */
 export function logPrinter({ store, ports }: Session, options: LogOptions, say: (notice: Notice) => void) {
+  /** The latest attempt of each container, by pod and container. */
   const readings = new Map<string, Reading>();
   const cancel = new AbortController();
   const problems: string[] = [];
@@ -88,7 +95,7 @@ export function logPrinter({ store, ports }: Session, options: LogOptions, say: 
       if (texts.length > 0) await options.onLines?.(texts.map((text) => ({ pod, container, label, text })));
     };
     const reader = logReader({ store, signal: cancel.signal, tail, earlier: earlier?.reader, emit });
-    return { log, reader, done: Promise.resolve(), isOpen: false, isFinal: false };
+    return { log, reader, done: Promise.resolve(), isRequestOpen: false, isFinal: false };
   }
 
   function report(log: AttemptLog, result: LogResult, follow: boolean): void {
@@ -105,13 +112,16 @@ export function logPrinter({ store, ports }: Session, options: LogOptions, say: 
   /** The kubelet or a proxy may end a followed log early and without an error, so only a plain read is final. */
   async function read(reading: Reading, log: AttemptLog, follow: boolean): Promise<void> {
     const hadEnded = reading.result?.state === 'read';
-    reading.isOpen = true;
+    reading.isRequestOpen = true;
     const result = await reading.reader.read(log, follow);
     const mayHaveMore = result.state === 'failed' || (result.state === 'read' && follow);
-    Object.assign(reading, { result, isOpen: false, isFinal: !options.follow || !mayHaveMore });
+    reading.result = result;
+    reading.isRequestOpen = false;
+    reading.isFinal = !options.follow || !mayHaveMore;
     if (reading.isFinal) await reading.reader.close();
-    // A time to live of 0 removes the pod just after its log has ended.
-    if (!hadEnded || result.state !== 'gone') report(log, result, follow);
+    // With ttlSecondsAfterFinished: 0, the pod is removed just after its log has ended. That is no problem.
+    const wasRemovedAfterEnd = hadEnded && result.state === 'gone';
+    if (!wasRemovedAfterEnd) report(log, result, follow);
   }
 
   /** Reads the rest for the last time. */
@@ -122,12 +132,17 @@ export function logPrinter({ store, ports }: Session, options: LogOptions, say: 
   }
 
   /** Completes the container's earlier attempt before it starts another. */
-  async function readingOf(log: AttemptLog, label: string, tail: number | undefined): Promise<Reading> {
+  async function findOrStartReading(
+    log: AttemptLog,
+    label: string,
+    tail: number | undefined,
+  ): Promise<Reading> {
     const id = `${log.pod} ${log.container}`;
     const known = readings.get(id);
     if (known?.log.restarts === log.restarts) return known;
-    // An open request ends soon, unless it was so late that it has got the new attempt.
-    if (known?.isOpen && log.isRunning) return known;
+    // The container has restarted while a request is open. That request either ends soon, or was sent after the restart
+    // and already streams the new attempt. A later poll starts the new reading.
+    if (known?.isRequestOpen && log.isRunning) return known;
     if (known !== undefined) await complete(known, { ...known.log, isPrevious: true });
     const reading = startReading(log, label, tail, known);
     readings.set(id, reading);
@@ -136,20 +151,22 @@ export function logPrinter({ store, ports }: Session, options: LogOptions, say: 
 
   /** Returns at once if it follows a running container, because others may run at the same time. */
   async function print(log: AttemptLog, label: string, tail: number | undefined): Promise<void> {
-    const reading = await readingOf(log, label, tail);
-    if (reading.log.restarts !== log.restarts) return;
+    const reading = await findOrStartReading(log, label, tail);
+    const isStillOnEarlierAttempt = reading.log.restarts !== log.restarts;
+    if (isStillOnEarlierAttempt) return;
     // The lines of a container that has ended come before those of the next.
     if (!log.isRunning) await reading.done;
-    if (reading.isOpen || reading.isFinal) return;
+    if (reading.isRequestOpen || reading.isFinal) return;
     const follow = options.follow === true && log.isRunning;
     reading.done = read(reading, log, follow);
+    // `finish` awaits this promise again, and throws its error.
     if (follow) reading.done.catch(() => cancel.abort());
     else await reading.done;
   }
 
   /** Waits this long for the open logs to end, and then closes them. Throws if `onLines` has thrown. */
-  async function finish(patienceMs: number): Promise<void> {
-    const timer = setTimeout(() => cancel.abort(), patienceMs);
+  async function finish(waitMs: number): Promise<void> {
+    const timer = setTimeout(() => cancel.abort(), waitMs);
     const endings = [...readings.values()].map((reading) => complete(reading, reading.log));
     await Promise.all(endings).finally(() => clearTimeout(timer));
     if (firstMasked === undefined) return;

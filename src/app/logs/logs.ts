@@ -13,6 +13,7 @@ import {
 } from '#app/query/find-schedule.ts';
 import { kindAndName, matchesType, type ObjectRef } from '#app/query/object-ref.ts';
 import { invalidOptions, notice, type UseCaseResult } from '#app/result.ts';
+import type { EvaluateOptions } from '#app/tick/tick.ts';
 import { withEvaluation } from '#app/tick/with-evaluation.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
@@ -47,10 +48,10 @@ export interface LogsDocument {
 
 type Outcome = Pick<LogsDocument, 'job' | 'reason'>;
 
-/** The API server's clock dates a run, and may be behind that of its scheduler. */
+/** A run's creation time comes from the API server's clock, which may be this far behind the scheduler's. */
 const CLOCK_SKEW_SECONDS = 30;
 
-/** Returns undefined unless `name` is the `KIND/NAME` of a kind that has logs. */
+/** Returns undefined unless `text` is the `KIND/NAME` of a kind that has logs. */
 function parseLogsRef({ kinds }: Registry, text: string): ObjectRef | undefined {
   const [word, name] = kindAndName(text);
   const kind = kinds.find(({ hasLogs, resource }) => hasLogs && matchesType(word, resource));
@@ -77,13 +78,13 @@ async function findLatestRun(
   });
   const unread = whyUnread(listing, namespace);
   if (unread !== undefined) return `its ${kind.run.kind}s cannot be read: ${unread}`;
-  // Another run does the work of an inert one.
+  // An inert run is neither active nor a result, such as a BackupJob that was superseded by another.
   const runs = objectsIn(listing).filter((run) => isOwn(run) && kind.phaseOf(run) !== 'inert');
   const latest = oldestFirst(runs).at(-1);
   if (latest !== undefined) return latest;
   if (session.ref.kind !== 'cluster') return `the input has none of its ${kind.run.kind}s`;
-  const hasRun = lastSlotOf(source.object) ?? timeOf(readTime(source.object.status, 'lastSuccessfulTime'));
-  if (hasRun === undefined) return 'no run was found';
+  const lastRunAt = lastSlotOf(source.object) ?? timeOf(readTime(source.object.status, 'lastSuccessfulTime'));
+  if (lastRunAt === undefined) return 'no run was found';
   return `its ${kind.run.kind}s were deleted, for example by a history limit or a time to live`;
 }
 
@@ -100,13 +101,20 @@ function runText(kind: ScheduleKind, run: KubeObject, now: Instant): string {
   ].join(', ');
 }
 
-/** History limits are separate for each result, so an old failure can outlast the later runs. */
+/**
+ * Warns if the run of the schedule's last slot is gone. History limits are separate for each result, so the failed Job of
+ * 02:00 can remain after the successful Job of 03:00 was deleted.
+ */
 function laterSlotText(schedule: KubeObject, run: KubeObject): string | undefined {
-  const slot = lastSlotOf(schedule);
-  const own = parseInstant(run.metadata.annotations?.[SLOT_ANNOTATION] ?? '') ?? 0;
-  if (slot === undefined || slot <= Math.max(own, (createdAt(run) ?? Infinity) + CLOCK_SKEW_SECONDS))
-    return undefined;
-  return `the run of the later slot ${formatInstant(slot)} is gone, so this is an older one`;
+  const lastSlot = lastSlotOf(schedule);
+  const created = createdAt(run);
+  if (lastSlot === undefined || created === undefined) return undefined;
+  const runSlot = parseInstant(run.metadata.annotations?.[SLOT_ANNOTATION] ?? '');
+  const isRunOfEarlierSlot = runSlot === undefined || runSlot < lastSlot;
+  // A Job created at 02:59:50 may be that of 03:00, if the clocks differ.
+  const wasCreatedBeforeSlot = created + CLOCK_SKEW_SECONDS < lastSlot;
+  if (!isRunOfEarlierSlot || !wasCreatedBeforeSlot) return undefined;
+  return `the run of the later slot ${formatInstant(lastSlot)} is gone, so this is an older one`;
 }
 
 async function showLatestRun(session: Session, found: FoundSchedule, options: LogOptions): Promise<Outcome> {
@@ -132,12 +140,18 @@ async function showLatestRun(session: Session, found: FoundSchedule, options: Lo
   return omitUndefined({ job, reason });
 }
 
+/** Limits the evaluation to the kinds that the name needs, without drivers, events or retention. */
+async function narrowToSchedule(session: Session, ref: ObjectRef): Promise<[Session, EvaluateOptions]> {
+  return [session, { ...kindsFor(session, ref), ...scheduleOnlyTickOptions(session), reading: 'needed' }];
+}
+
 /** A missing log is a result, with its reason. `name` is `KIND/NAME`. */
 export async function showLogs(call: Call<LogsOptions>, name: string): Promise<UseCaseResult<LogsDocument>> {
   const ref = parseLogsRef(call.ports, name);
   if (ref === undefined) throw invalidOptions('logs takes cronjob/NAME or plan/NAME');
-  const { tail = 0 } = call.options;
-  if (!Number.isSafeInteger(tail)) throw invalidOptions('`tail` must be a whole number');
+  const { tail } = call.options;
+  if (tail !== undefined && !Number.isSafeInteger(tail))
+    throw invalidOptions('`tail` must be a whole number');
   return withEvaluation(
     { ...call, focus: ref.name },
     async (evaluation) => {
@@ -152,9 +166,6 @@ export async function showLogs(call: Call<LogsOptions>, name: string): Promise<U
         document: (): LogsDocument => ({ formatVersion: 1, namespace, ...outcome, lines }),
       };
     },
-    async (session) => [
-      session,
-      { ...kindsFor(session, ref), ...scheduleOnlyTickOptions(session), reading: 'needed' },
-    ],
+    (session) => narrowToSchedule(session, ref),
   );
 }

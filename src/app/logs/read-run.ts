@@ -17,7 +17,8 @@ import { JOB } from '#kubernetes/api/resources.ts';
 import { jobCause } from '#kubernetes/pods/pod-cause.ts';
 import { oldestFirst } from '#kubernetes/pods/pod-logs.ts';
 
-const ENDS: readonly RunPhase[] = ['succeeded', 'failed', 'inert'];
+/** An `inert` run is neither active nor a result, such as a superseded BackupJob. */
+const FINAL_PHASES: readonly RunPhase[] = ['succeeded', 'failed', 'inert'];
 
 export interface RunState {
   /** The Job itself, or the order that the Job executes. */
@@ -27,13 +28,14 @@ export interface RunState {
   readonly job: KubeObject | undefined;
   /** Oldest first. */
   readonly pods: readonly KubeObject[];
-  /** Why there may be more pods. */
+  /** Why the list of pods could not be read in full. Undefined if it could. */
   readonly unread: string | undefined;
   readonly isDeleted: boolean;
   /** No further container will start. */
   readonly isOver: boolean;
 }
 
+/** Why the listing may lack objects of the namespace. Undefined if it is complete, or the type does not exist. */
 export function whyUnread(listing: Listing, namespace: string): string | undefined {
   if (listing.state === 'absent') return undefined;
   return listing.state === 'read' ? incompleteReason(listing, namespace) : listing.reason;
@@ -53,15 +55,16 @@ export async function readRunState(
   const run = read.state === 'found' ? read.object : known;
   const isDeleted = read.state === 'missing';
   const jobName = workloadName(kind, run);
-  const ofJob = kind.run === JOB ? read : await readNamed(session, JOB, run, jobName);
-  const job = ofJob.state === 'found' ? ofJob.object : undefined;
+  const jobRead = kind.run === JOB ? read : await readNamed(session, JOB, run, jobName);
+  const job = jobRead.state === 'found' ? jobRead.object : undefined;
   const { listing } = await readOrderPods(session, run);
   const isOwn = (pod: KubeObject): boolean => {
     const owner = controllerOf(pod)?.uid;
     if (job !== undefined && owner !== undefined) return owner === job.metadata.uid;
     return pod.metadata.labels?.[JOB_NAME_LABEL] === jobName;
   };
-  const hasEnded = ENDS.includes(kind.phaseOf(run)) || (job !== undefined && ENDS.includes(jobPhase(job)));
+  const hasEnded =
+    FINAL_PHASES.includes(kind.phaseOf(run)) || (job !== undefined && FINAL_PHASES.includes(jobPhase(job)));
   return {
     run,
     jobName,

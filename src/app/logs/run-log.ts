@@ -34,6 +34,7 @@ interface Viewer {
   readonly hidden: Set<string>;
 }
 
+/** Returns a function that shows each notice once, although every poll repeats it. */
 function noticeWriter(session: Session): Viewer['say'] {
   const said = new Set<string>();
   return (one) => {
@@ -62,23 +63,30 @@ function hideEarlierPods(viewer: Viewer, { pods }: RunState): void {
   hide(viewer, rest.slice(0, -MAX_PODS), 'earlier pod');
 }
 
+/**
+ * The prefix of a line: the pod if the Job has several, and the container if several are shown, as in
+ * `report-x7k2p/main`.
+ */
 function labelOf(log: AttemptLog, pod: KubeObject, { job }: RunState, { container }: LogOptions): string {
   const isParallel = ['parallelism', 'completions'].some((field) => Number(memberAt(job?.spec, field)) > 1);
-  const hasSeveral = container === undefined && containerNames(pod.spec).length > 1;
-  return [...(isParallel ? [log.pod] : []), ...(hasSeveral ? [log.container] : [])].join('/');
+  const showsSeveralContainers = container === undefined && containerNames(pod.spec).length > 1;
+  return [...(isParallel ? [log.pod] : []), ...(showsSeveralContainers ? [log.container] : [])].join('/');
 }
 
-function isActive(pod: KubeObject): boolean {
+function hasRunningContainer(pod: KubeObject): boolean {
   return attemptLogs(pod).some(({ isRunning }) => isRunning);
 }
 
-/** Whether the silence needs an explanation. After a pod's last line, the result of the run gives the cause. */
+/**
+ * Whether no container runs and one has yet to start, as during an image pull. The command then reports why it is
+ * silent. It does not after a pod's last container, because the result of the run follows.
+ */
 function awaitsContainer({ pods }: RunState): boolean {
   const latest = pods.at(-1);
   if (latest === undefined) return true;
   const started = attemptLogs(latest).length;
-  const hasMore = isLivePod(latest) ? started < containerNames(latest.spec).length : started === 0;
-  return hasMore && !pods.some(isActive);
+  const expectsContainer = isLivePod(latest) ? started < containerNames(latest.spec).length : started === 0;
+  return expectsContainer && !pods.some(hasRunningContainer);
 }
 
 async function printPod(
@@ -99,8 +107,8 @@ async function printPod(
 
 async function printNewLogs(viewer: Viewer, state: RunState, tail?: number): Promise<void> {
   const shown = state.pods.filter(({ metadata }) => !viewer.hidden.has(metadata.name));
-  // These get their turn when others have ended.
-  const postponed = state.isOver ? [] : shown.filter(isActive).slice(MAX_PODS);
+  // Running pods beyond the limit get their turn when others have ended.
+  const postponed = state.isOver ? [] : shown.filter(hasRunningContainer).slice(MAX_PODS);
   for (const pod of shown) if (!postponed.includes(pod)) await printPod(viewer, state, pod, tail);
 }
 
@@ -111,17 +119,18 @@ function restartText(log: AttemptLog): string {
 }
 
 async function whyNoLine(session: Session, { printer, options }: Viewer, state: RunState) {
-  if (printer.lineCount() > 0 || (options.tail === 0 && printer.hasStarted())) return undefined;
+  const wantsNoOldLines = options.tail === 0 && printer.hasStarted();
+  if (printer.lineCount() > 0 || wantsNoOldLines) return undefined;
   if (printer.hasStarted()) return printer.problems[0] ?? 'its containers have printed nothing';
   const names = containerNames(state.pods.at(-1)?.spec);
   const { container } = options;
   if (container !== undefined && names.length > 0 && !names.includes(container))
     return `it has no container ${container}; choose one of ${listed(names, names.length)}`;
-  const hasOthers = state.pods.some((pod) => attemptLogs(pod).length > 0);
-  return hasOthers ? `its container ${container} has not started` : whyNoLog(session, state);
+  const hasOtherContainerStarted = state.pods.some((pod) => attemptLogs(pod).length > 0);
+  return hasOtherContainerStarted ? `its container ${container} has not started` : whyNoLog(session, state);
 }
 
-/** @param seconds ends `follow` early */
+/** Prints the log. With `follow`, it polls for new containers until the run is over or `seconds` have passed. */
 export async function showRunLog(
   session: Session,
   kind: ScheduleKind,

@@ -21,7 +21,7 @@ export interface ClusterTest {
   readonly sinks: readonly SinkResult[];
 }
 
-/** The errors of a connection are only codes. */
+/** Advice for the errors of a delivery. A failed connection gives only a code, such as ENOTFOUND. */
 const ADVICE: readonly (readonly [error: RegExp, advice: string])[] = [
   [
     /^(ENOTFOUND|EAI_AGAIN)$/,
@@ -46,7 +46,10 @@ function withAdvice(error: string): string {
   return advice === undefined ? error : `${error}; ${advice}`;
 }
 
-/** The pod sees only a missing file or variable. Undefined if the key exists, or the Secret cannot be read. */
+/**
+ * Checks the Secret with the sink's URL, because the pod can only report a missing file or variable. Undefined if the
+ * key exists, or the Secret cannot be read.
+ */
 async function secretProblem(
   store: OpenedStore,
   sink: SinkSettings,
@@ -63,6 +66,7 @@ async function secretProblem(
   return `${secret} has no URL in the key ${source.key}; add it`;
 }
 
+/** Why the sink did not get the message, or null if it did. */
 async function errorOf(
   store: OpenedStore,
   sink: SinkSettings,
@@ -72,12 +76,14 @@ async function errorOf(
   if (outcome.state === 'succeeded') return null;
   if (outcome.state === 'rejected') return `the cluster did not admit the test: ${excerpt(outcome.cause)}`;
   const reported = readDeliveryError(outcome.output, sink);
+  // The Job also fails if only another sink has failed.
   if (reported === null) return null;
   const ofSecret = await secretProblem(store, sink, cronJob);
-  return ofSecret ?? (reported === undefined ? outcome.cause : withAdvice(excerpt(reported)));
+  if (ofSecret !== undefined) return ofSecret;
+  return reported === undefined ? outcome.cause : withAdvice(excerpt(reported));
 }
 
-/** The result of a test that failed before it had a Job. */
+/** The result of a test that failed before it had a Job. `admitted` is true, because the cluster has rejected nothing. */
 export function unstartedTest(sinks: readonly SinkSettings[], error: string): ClusterTest {
   return { admitted: true, sinks: sinks.map(({ name, type }) => ({ name, type, error })) };
 }
@@ -96,9 +102,11 @@ export async function testInCluster(
 ): Promise<ClusterTest> {
   if (cronJob === undefined)
     return unstartedTest(sinks, `the CronJob of ${id} was not found; name its namespace with -n`);
-  // Before 0.10.0, the program took only one --sink.
-  const isAll = config.notifications?.sinks?.every((one) => sinks.some(({ name }) => name === one.name));
-  const names = isAll ? [] : sinks.map(({ name }) => name);
+  // Without --sink, the pod tests all sinks. That also works with a release before 0.10.0, which takes only one --sink.
+  const testsAllSinks = config.notifications?.sinks?.every((one) =>
+    sinks.some(({ name }) => name === one.name),
+  );
+  const names = testsAllSinks ? [] : sinks.map(({ name }) => name);
   const job = testJobOf(cronJob, { suffix: await uniqueSuffix(host), names, waitSeconds });
   if (job === undefined)
     return unstartedTest(

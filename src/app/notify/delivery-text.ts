@@ -1,4 +1,7 @@
-/** The lines that `notify` prints. A command also reads them from a pod's log, which may be of another release. */
+/**
+ * Writes and parses the lines that `notify` prints, such as "default (slack): sent". A test in the cluster reads them
+ * from its pod's log, and that pod may run another release, so the format must stay.
+ */
 
 import type { SinkResult } from './send-test.ts';
 

@@ -1,3 +1,8 @@
+/**
+ * Reads from the ticks' Leases when ticks began, last completed and were missing, for the weekly summary. A large
+ * installation divides its schedules among shards, each with its own ticks and Lease.
+ */
+
 import type { LeaseName } from '#app/config/parsers.ts';
 import { installationOf, type Session } from '#app/load/session.ts';
 import { leaseName } from '#app/tick/lease.ts';
@@ -11,7 +16,8 @@ import { LEASE } from '#core/object/resource.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import { gapsOfWeek, type Monitor } from '#health/week/week.ts';
 
-async function readInstalledShards(session: Session, { namespace, name }: LeaseName): Promise<number> {
+/** The number of shards of the installation that uses this Lease, or 1 if there is no such installation. */
+async function readShardCount(session: Session, { namespace, name }: LeaseName): Promise<number> {
   const installation = await installationOf(session);
   if (installation.state !== 'found') return 1;
   const own = installation.config.lease;
@@ -28,10 +34,14 @@ function lastTickOf(leases: readonly KubeObject[], shards: number): Monitor['las
   return times.length < shards ? 'none' : instant(Math.min(...times));
 }
 
-/** The first tick creates the Leases. Those of the history remain if a user deletes that of the ticks. */
+/**
+ * The first tick creates the Leases, so the oldest one dates it. The Leases that store the pages of the run history
+ * count too, because they remain if a user deletes the ticks' Lease.
+ */
 function firstTickOf(leases: readonly KubeObject[], { history, now }: Session): Instant | undefined {
   const pages = [...(history?.pages?.values() ?? [])].map(({ lease }) => lease);
   const times = [...leases, ...pages].flatMap((lease) => createdAt(lease) ?? []);
+  if (times.length === 0) return undefined;
   const first = Math.min(...times);
   return first <= now ? instant(first) : undefined;
 }
@@ -43,7 +53,7 @@ function firstTickOf(leases: readonly KubeObject[], { history, now }: Session): 
 export async function readTicks(session: Session, shards: number | undefined): Promise<TickFacts> {
   const { ref, store, history, now } = session;
   if (ref.kind !== 'cluster' || history === undefined) return { lastTick: 'unrecorded', gaps: [], stops: [] };
-  const count = shards ?? (await readInstalledShards(session, history.lease));
+  const count = shards ?? (await readShardCount(session, history.lease));
   const reads = await Promise.all(
     Array.from({ length: count }, (_, index) => {
       const { namespace, name } = leaseName(history.lease, count > 1 ? { index, count } : undefined);

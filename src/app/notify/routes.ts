@@ -1,3 +1,5 @@
+/** Decides which sinks get the alerts of a schedule. A route is one sink's filter of namespaces and labels. */
+
 import type { Config, SinkSettings } from '#app/config/config.ts';
 import { readSelector } from '#app/config/parsers.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -14,17 +16,20 @@ function matchesAny(globs: readonly string[] | undefined, namespace: string): bo
   return globs?.some((glob) => matchesGlob(glob, namespace)) === true;
 }
 
-/** The exclusions of all sinks do not apply to a sink that names the namespace. */
+/**
+ * A sink's own exclusions come first. If it lists `namespaces`, that list decides, and
+ * `notifications.excludeNamespaces` does not apply.
+ */
 function getsNamespace(namespace: string, sink: SinkSettings, notifications: Notifications): boolean {
   if (matchesAny(sink.excludeNamespaces, namespace)) return false;
-  return sink.namespaces?.includes(namespace) ?? !matchesAny(notifications?.excludeNamespaces, namespace);
+  if (sink.namespaces) return sink.namespaces.includes(namespace);
+  return !matchesAny(notifications?.excludeNamespaces, namespace);
 }
 
 /** Returns a test for whether the sink gets the alerts of a schedule. */
 export function routeOf(sink: SinkSettings, notifications: Notifications): Route {
-  const matches = sink.selector === undefined ? undefined : readSelector(sink.selector);
-  return ({ key, labels }) =>
-    getsNamespace(key.namespace, sink, notifications) && matches?.(labels) !== false;
+  const matchesLabels = sink.selector === undefined ? () => true : readSelector(sink.selector);
+  return ({ key, labels }) => getsNamespace(key.namespace, sink, notifications) && matchesLabels(labels);
 }
 
 function routesOf(notifications: Notifications): readonly Route[] {
@@ -36,13 +41,16 @@ export function isFallbackFor(namespace: string, sink: SinkSettings, notificatio
   return !sink.namespaces && !sink.selector && getsNamespace(namespace, sink, notifications);
 }
 
-/** `excluded`: no sink gets the schedule's alerts, and `excludeNamespaces` shows that this is intended. */
+/**
+ * `routed`: a sink gets the schedule's alerts. `excluded`: none does, and `excludeNamespaces` shows that this is
+ * intended. `none`: none does, for another reason.
+ */
 export type Audience = 'routed' | 'excluded' | 'none';
 
 export function audienceTest(notifications: Notifications): (schedule: Routable) => Audience {
   const routes = routesOf(notifications);
-  const holders = [notifications, ...(notifications?.sinks ?? [])];
-  const globs = holders.flatMap((one) => one?.excludeNamespaces ?? []);
+  const settings = [notifications, ...(notifications?.sinks ?? [])];
+  const globs = settings.flatMap((one) => one?.excludeNamespaces ?? []);
   return (schedule) => {
     if (routes.some((route) => route(schedule))) return 'routed';
     return matchesAny(globs, schedule.key.namespace) ? 'excluded' : 'none';

@@ -17,7 +17,7 @@ import { jobCause } from '#kubernetes/pods/pod-cause.ts';
 
 const POLL_MS = 1000;
 const LOG_TIMEOUT_MS = 10_000;
-/** A quota may have room again once a tick's pod has ended. */
+/** How long to wait for a rejected pod to be admitted. A quota may have room again once a tick's pod has ended. */
 const ADMISSION_MS = 20_000;
 
 export interface TestHost {
@@ -47,7 +47,10 @@ function terminationOf(pod: KubeObject | undefined, container: string): Json | u
   return fieldAt(status, 'state', 'terminated');
 }
 
-/** The termination message has only the end of the log, but needs no connection to the node. */
+/**
+ * Reads the container's log, or else its termination message, which has only the end but needs no connection to the
+ * node.
+ */
 async function readOutput(store: OpenedStore, pod: KubeObject, container: string): Promise<string> {
   const { namespace = '', name } = pod.metadata;
   const log = await store.readLog?.({ namespace, pod: name, container, isPrevious: false }, LOG_TIMEOUT_MS);
@@ -99,14 +102,15 @@ async function awaitOutcome(
     if (ports.isStopped()) return failed('the command was interrupted before the result was known');
     const waitedMs = performance.now() - start;
     const isLate = waitedMs >= seconds * 1000;
-    if (progress.state === 'rejected' && (isLate || waitedMs >= ADMISSION_MS)) return progress;
+    const isAdmissionOver = isLate || waitedMs >= ADMISSION_MS;
+    if (progress.state === 'rejected' && isAdmissionOver) return progress;
     if (isLate) return failed(progress.cause ?? `its pod has not ended within ${spanText(seconds)}`);
     if (progress.state === 'pending') reportDelay(report, progress.cause);
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
 }
 
-/** It reads nothing, because a signal cancels all reads. */
+/** Deletes by UID without reading the Job first, because after Ctrl-C all reads are cancelled. */
 async function deleteJob({ ports, store }: TestHost, job: KubeObject): Promise<void> {
   const { namespace, name, uid = '' } = job.metadata;
   const result = await store.deleteByUid?.(JOB, keyOf(job), uid);
@@ -116,7 +120,7 @@ async function deleteJob({ ports, store }: TestHost, job: KubeObject): Promise<v
 }
 
 export async function runTestJob(host: TestHost, job: KubeObject, seconds: number): Promise<TestJobOutcome> {
-  // After this call, a signal no longer ends the process before the Job is deleted.
+  // The first call of `isStopped` installs the signal handlers. From then on, Ctrl-C lets the command delete its Job.
   if (host.ports.isStopped()) return failed('the command was interrupted');
   const created = await host.store.create(JOB, job);
   if (!created.ok) return { state: 'rejected', cause: created.failure.message };

@@ -1,3 +1,8 @@
+/**
+ * Builds and sends the weekly summary. Each chat gets one for the schedules whose alerts it receives. A `Monitor` holds
+ * the facts about Minutehand itself, such as its last tick.
+ */
+
 import type { SinkSettings } from '#app/config/config.ts';
 import { isSelected } from '#app/load/select.ts';
 import type { Call } from '#app/load/session.ts';
@@ -57,7 +62,11 @@ export interface SummaryResult
 
 /** No later run repeats a summary, so a slow service gets more time than in a tick. */
 const TIMEOUT_MS = 15_000;
-const UNREAD: readonly Diagnostic['code'][] = ['ListUnreadable', 'ForecastUnreadable', 'NamespaceFallback'];
+const INCOMPLETE_READ_CODES: readonly Diagnostic['code'][] = [
+  'ListUnreadable',
+  'ForecastUnreadable',
+  'NamespaceFallback',
+];
 
 function chatSinks(
   { config, installation, hasConfig }: Evaluation,
@@ -109,16 +118,16 @@ function plainText(notification: Notification, type?: SinkSettings['type']): str
   return [summaryOf(notification), ...plainBody(notification, maxLength).lines].join('\n');
 }
 
-/** A sink that rejects the message gets a short one. @returns the error */
+/** Returns the error, or null. If the service rejects the message, it sends a brief version instead. */
 async function send(
   ports: DeliveryPorts,
   sink: SinkSettings,
   notification: Notification,
 ): Promise<string | null> {
   const first = await deliver(ports, sink, notification, TIMEOUT_MS);
-  const brief = { ...notification, isBrief: true };
-  const { failure } = first.failure?.isRejected ? await deliver(ports, sink, brief, TIMEOUT_MS) : first;
-  return failure?.reason ?? null;
+  if (!first.failure?.isRejected) return first.failure?.reason ?? null;
+  const second = await deliver(ports, sink, { ...notification, isBrief: true }, TIMEOUT_MS);
+  return second.failure?.reason ?? null;
 }
 
 /** Sends each chat sink a summary of the last seven whole UTC days. It writes nothing to the store. */
@@ -135,13 +144,12 @@ export function sendSummary(call: Call<SummaryOptions, Ports & SinkPorts>): Prom
       const { tick, now, config, history, failedReads } = evaluation;
       const chats = chatSinks(evaluation, options);
       const reading = await readHealth(evaluation, tick, changeSet);
-      const unread = changeSet.diagnostics.filter(({ code }) => UNREAD.includes(code));
-      const monitor = {
-        now,
-        // The chart's pod has this variable, and its account may be unable to find the installation.
-        ...(await readTicks(evaluation, Number(ports.env['MINUTEHAND_SHARDS']) || undefined)),
-        isReadInFull: !failedReads && unread.length === 0 && reading.hasAllRuns && !history?.problem,
-      };
+      const unread = changeSet.diagnostics.filter(({ code }) => INCOMPLETE_READ_CODES.includes(code));
+      // The chart's pod has this variable, because its account may be unable to find the installation.
+      const shards = Number(ports.env['MINUTEHAND_SHARDS']) || undefined;
+      const ticks = await readTicks(evaluation, shards);
+      const isReadInFull = !failedReads && unread.length === 0 && reading.hasAllRuns && !history?.problem;
+      const monitor = { now, ...ticks, isReadInFull };
       const whole = judgeWeek(scheduleWeeks(evaluation, reading.rows, monitor), monitor);
       const cluster = config.notifications?.cluster;
       const summarize = async (sink: SinkSettings): Promise<SinkSummary> => {

@@ -30,7 +30,7 @@ export function testCommand({ cluster, namespace, names }: TestTarget): string {
   return ['minutehand notify test --in-cluster', ...ofSinks, ...ofNamespace, ...ofCluster].join(' ');
 }
 
-/** Argo CD renders the same labels without a release, so the advice has a condition. */
+/** Argo CD renders Helm's labels without a release, so the advice begins with "for a Helm release". */
 function helmAdvice({ configMap, installer }: FoundInstallation): readonly string[] {
   const { namespace, labels = {} } = configMap.object.metadata;
   if (installer === 'export' || labels['app.kubernetes.io/managed-by'] !== 'Helm') return [];
@@ -38,7 +38,8 @@ function helmAdvice({ configMap, installer }: FoundInstallation): readonly strin
   return [`for a Helm release, this also tests all sinks: ${command}`];
 }
 
-function certainInstallation(installation: Installation): FoundInstallation {
+/** Throws unless exactly one installation was found, with no doubt that it is the right one. */
+function requireOneInstallation(installation: Installation): FoundInstallation {
   const choice = 'name the namespace of its CronJob with `namespace`';
   if (installation.state === 'found') {
     if (installation.doubt === undefined) return installation;
@@ -77,7 +78,8 @@ async function withInstalledSinks<R>(
       namespace === undefined
         ? findInstallation(ports, store, undefined)
         : findInstallationIn(ports, store, namespace);
-    const installation = certainInstallation(await finding);
+    const installation = requireOneInstallation(await finding);
+    // A tenant sees only what the chart publishes for its namespace.
     if (installation.tenant)
       throw invalidOptions("you may not read the installation's sinks; ask an administrator to test them");
     const all = installation.config.notifications?.sinks ?? [];

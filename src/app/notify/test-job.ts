@@ -6,7 +6,7 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { asObject, itemsAt, objectAt, scalarTextsAt, textMembers } from '#core/object/value-at.ts';
 import { tickContainer } from '#kubernetes/api/tick-cron-job.ts';
 
-/** Kubernetes removes the Job of a command that was killed. */
+/** The command deletes the Job. If the command is killed, Kubernetes does so this long after the Job has ended. */
 const TTL_SECONDS = 60;
 /** The Job's deadline deletes its pod, so it must be later than the command's last poll. */
 const DEADLINE_MARGIN_SECONDS = 10;
@@ -22,7 +22,7 @@ export interface TestJobOptions {
 function testContainer(cronJob: KubeObject, names: readonly string[]): JsonObject | undefined {
   const tick = asObject(tickContainer(cronJob));
   const { config } = parseSettingFlags(scalarTextsAt(tick, 'args'));
-  // A wrapper could ignore the arguments, and run a tick.
+  // A wrapper script in `command` could ignore the new arguments, and run a real tick.
   if (!takesArguments(tick) || typeof config !== 'string') return undefined;
   const args = ['notify', 'test', '--config', config, ...names.flatMap((name) => ['--sink', name])];
   return { ...tick, args, terminationMessagePolicy: 'FallbackToLogsOnError' };

@@ -21,6 +21,7 @@ function secretOfVariable(variable: Json | undefined): SecretKey | undefined {
   return name === undefined || key === undefined ? undefined : { name, key };
 }
 
+/** For the path /secrets/url, finds the Secret that is mounted at /secrets, and the key that becomes the file `url`. */
 function secretOfFile(path: string, cronJob: KubeObject | undefined): SecretKey | undefined {
   const slash = path.lastIndexOf('/');
   const dir = path.slice(0, slash);

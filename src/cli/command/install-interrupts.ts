@@ -1,4 +1,4 @@
-/** Makes Ctrl-C during `install` say what is left. */
+/** Handles Ctrl-C during `install`, and tells the user whether the cluster may have changed. */
 
 import { notice } from '#app/result.ts';
 import type { Io } from '#cli/io.ts';
@@ -20,10 +20,11 @@ export function watchInterrupts(io: Io): Interrupts {
   let isWriting = false;
   let isStopped = false;
   io.onSignal?.(() => {
-    const mustEnd = !isWriting || isStopped;
+    const isSecondSignal = isStopped;
+    const mustEnd = !isWriting || isSecondSignal;
     const ending = notice(isWriting ? ABANDONED : UNCHANGED, 'error');
     isStopped = true;
-    // The line has a question, or the terminal's ^C.
+    // Start a new line, because the current one has a prompt or the terminal's ^C.
     if (io.stderr.isTerminal) io.stderr.write('\n');
     printNotice(io, mustEnd ? ending : notice(STOPPING));
     return mustEnd ? 'end' : 'continue';

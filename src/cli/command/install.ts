@@ -107,6 +107,7 @@ can then read the log of every pod in the watched namespaces, and all sinks and 
 history get lines from those logs.
 `;
 
+/** Undefined if the command must not ask. `confirm` exists only on a terminal. */
 function podLogsQuestion({ confirm, stderr }: Io, flags: Flags): InstallDialog['askPodLogs'] {
   if (confirm === undefined || flags.yes || flags['dry-run']) return undefined;
   return () => {
@@ -117,11 +118,10 @@ function podLogsQuestion({ confirm, stderr }: Io, flags: Flags): InstallDialog['
 
 async function readSlackUrl(io: Io, given: string | undefined): Promise<string | undefined> {
   if (given === undefined) return undefined;
-  let text = given;
-  if (given === '-')
-    text =
-      (await io.askSecret?.("The webhook's URL (not shown):")) ??
-      new TextDecoder().decode(await io.readStdin());
+  if (given !== '-') return parseSlackUrl(given);
+  // Without a terminal there is no prompt, and the URL comes from standard input.
+  const typed = await io.askSecret?.("The webhook's URL (not shown):");
+  const text = typed ?? new TextDecoder().decode(await io.readStdin());
   return parseSlackUrl(text);
 }
 
@@ -132,7 +132,7 @@ function dialogOf(io: Io, flags: Flags, { startWriting }: Interrupts): InstallDi
     show(preview, cluster) {
       printPreview(io, flags, cluster, () => installPreviewText(preview));
     },
-    async refusal() {
+    async askToContinue() {
       if (flags.yes || (await io.confirm?.('Continue?'))) return undefined;
       return `nothing was changed${io.confirm ? '' : '; without a terminal, confirm with --yes'}`;
     },

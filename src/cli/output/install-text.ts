@@ -1,3 +1,5 @@
+/** Formats the preview of `install`: what the release will do, and what it did before. */
+
 import type { InstallPreview } from '#app/install/install.ts';
 import type { Namespaces } from '#app/install/manifest.ts';
 import type { AlertSummary, ReleaseSummary } from '#app/install/summary.ts';
@@ -45,7 +47,7 @@ function alertsText({ alerts, weeklySummary }: ReleaseSummary): string {
   return [...sinks, ...summary].join('; ') || 'off';
 }
 
-/** A new user does not know that kind yet. */
+/** Writes "backup Plan", because a new user does not know the kind Plan yet. */
 function kindsText(kinds: readonly string[]): string {
   return kinds.map((kind) => (kind === 'Plan' ? 'backup Plan' : kind)).join(', ') || 'nothing';
 }
@@ -84,6 +86,7 @@ export function installPreviewText(preview: Change): string {
   lines.push(...defaultWaitLines(summary));
   if (earlierVersion === null && summary.runsPodsIn !== null)
     lines.push('', 'It adds cluster-wide roles, and CRDs for backups. An uninstall keeps the CRDs.');
+  // In a trial, the user runs the ticks in a loop on their own machine.
   if (endsTrial)
     lines.push('', 'This ends the trial, so stop its loop. Retention then deletes expired Backups.');
   return `${lines.map(escapeText).join('\n')}\n\n`;

@@ -18,6 +18,10 @@ function moveAllOrNone(moves: readonly Move[]): void {
   }
 }
 
+/**
+ * Writes the new files to a staging directory, and then swaps them in. The old files move there, so a failure can
+ * restore them.
+ */
 function replaceIn(directory: string, texts: ReadonlyMap<string, string>): void {
   const staging = mkdtempSync(join(directory, '.export-'));
   try {
@@ -36,6 +40,7 @@ function replaceIn(directory: string, texts: ReadonlyMap<string, string>): void 
 
 /** It is synchronous, so that no signal handler runs between two files. */
 export function replaceFiles(directory: string, texts: ReadonlyMap<string, string>): void {
+  // The topmost directory that had to be created, or undefined if all existed.
   const created = mkdirSync(directory, { recursive: true });
   try {
     replaceIn(directory, texts);

@@ -1,4 +1,8 @@
-/** Lists one type in several namespaces, with as many concurrent requests as the length of the lists allows. */
+/**
+ * Lists one type in several namespaces, with as many concurrent requests as the length of the lists allows. A probe is
+ * the list of the first namespace, read alone. In a request, `without` is a field selector, and `allowance` is the
+ * number of objects above which the list is abandoned.
+ */
 
 import type { ApiClient } from '#store/cluster/http/client.ts';
 import { isBuiltIn } from '#store/cluster/http/served-kind.ts';
@@ -30,7 +34,8 @@ function plainPlan(request: TypeListRequest): ListPlan {
 
 /** Whether the first pages are small enough to request together, without knowing how long the lists are. */
 function startsSmall(request: TypeListRequest, count: number): boolean {
-  // Only a list that follows its schedules names namespaces. The type of any other may not be served.
+  // `namespaces` is set only for a list that is limited to the namespaces of its schedules. Any other list needs the
+  // probe, because the server may not have its type.
   if (request.namespaces === undefined) return false;
   return request.allowance !== undefined && request.without === undefined && count <= FEW_LISTS;
 }
@@ -52,7 +57,7 @@ function planAfterProbe(request: TypeListRequest, probe: PagedListResult, count:
   const isUnfiltered = probe.state === 'read' && probe.without === undefined;
   const next = isUnfiltered ? { ...request, without: undefined } : request;
   const expected = probe.state === 'read' ? probe.objects.length * count : 0;
-  const mayExceed = expected > (request.allowance?.left() ?? Infinity);
+  const mayExceed = request.allowance !== undefined && expected > request.allowance.left();
   const isLong = mayExceed || (isUnfiltered && request.reduce !== undefined);
   return { request: next, atOnce: isLong ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE };
 }
