@@ -5,7 +5,7 @@ const OPTIONS = ['kubeconfig', 'context', 'cluster', 'user', 'as'] as const;
 type ClusterSelection = Pick<ClusterOptions, (typeof OPTIONS)[number]>;
 type Flag = readonly [flag: string, value: string];
 
-/** The flags with which another command selects the cluster as the user has. */
+/** The user's flags that select the cluster, such as `--context prod`, to repeat in a suggested command. */
 export function clusterFlagsOf(cluster: ClusterSelection): readonly Flag[] {
   return OPTIONS.flatMap((option): readonly Flag[] => {
     const value = cluster[option];

@@ -1,4 +1,7 @@
-/** An empty `workloadNamespaces` permits every namespace, although the edit looks as if it took a permission away. */
+/**
+ * Warns about a change that empties `workloadNamespaces`. An empty list permits every namespace, although the edit
+ * looks as if it took a permission away.
+ */
 
 import { foundIn } from '#app/load/releases.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
@@ -16,7 +19,8 @@ function warningFor({ key }: ReferentDiff, inputs: TargetInputs['inputs']): stri
     foundIn(installation).find(({ configMap }) => keyId(keyOf(configMap.object)) === keyId(key)),
   );
   const earlier = before?.permissions?.workloadNamespaces ?? [];
-  if (earlier.length === 0 || after?.permissions?.workloadNamespaces.length !== 0) return undefined;
+  const isEmptyNow = after?.permissions?.workloadNamespaces.length === 0;
+  if (earlier.length === 0 || !isEmptyNow) return undefined;
   const watched = after.config.namespaces;
   const scope = watched
     ? `all watched namespaces (${listed(watched)})`

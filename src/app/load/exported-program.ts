@@ -1,4 +1,7 @@
-/** An export must declare the ConfigMaps with the program that its CronJob names. */
+/**
+ * Checks that an export, the manifests that `minutehand install --export` writes, still has its program. The program
+ * is split into parts: ConfigMaps that the CronJob of the ticks mounts.
+ */
 
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -13,7 +16,7 @@ interface Declared {
   readonly target?: Manifests['target'];
 }
 
-/** The name has the start of the program's checksum. */
+/** Such as `minutehand-program-3fa9c1-0`: the start of the program's checksum, and the number of the part. */
 const PART_NAME = /^minutehand-program-([0-9a-f]+)-\d+$/;
 
 function partNames(cronJob: KubeObject): readonly string[] {
@@ -23,7 +26,7 @@ function partNames(cronJob: KubeObject): readonly string[] {
   return names.filter((name) => PART_NAME.test(name));
 }
 
-/** A repository keeps its ConfigMaps apart from the objects to check. */
+/** With `--repo`, ConfigMaps are only among the target's manifests, and not among the objects to check. */
 function findConfigMap(
   { objects, target }: Declared,
   namespace: string,
@@ -48,12 +51,16 @@ async function programProblem(cronJob: KubeObject, declared: Declared): Promise<
   return checksumOf(texts).startsWith(checksum) ? undefined : 'the content of its ConfigMaps was changed';
 }
 
-/** A capture or a dump of a cluster has no parts, so only objects that were never applied count. */
+/**
+ * Adds an error to an installation whose program is missing or changed. A capture or a dump of a cluster has no parts,
+ * so only objects that were never applied, and so have no uid, are checked.
+ */
 export async function withProgramErrors(candidate: Candidate, declared: Declared): Promise<Candidate> {
   const { configMap, cronJob } = candidate;
   const isDeclaredExport = installerOf(configMap.object) === 'export' && !configMap.object.metadata.uid;
-  const problem = isDeclaredExport && cronJob && (await programProblem(cronJob, declared));
-  if (!problem) return candidate;
+  if (!isDeclaredExport || !cronJob) return candidate;
+  const problem = await programProblem(cronJob, declared);
+  if (problem === undefined) return candidate;
   const place = configMap.placeOf?.(['data', 'installer']);
   const error: Diagnostic = {
     code: 'InvalidConfig',

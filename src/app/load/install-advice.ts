@@ -1,3 +1,8 @@
+/**
+ * Adapts a command's messages to an installation that `minutehand install` has made. A message that asks for a chart
+ * value also gets the command that sets it.
+ */
+
 import { MinutehandError, type Notice } from '#app/result.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type Installer, withInstallCommand } from '#core/text/install-advice.ts';
@@ -12,7 +17,7 @@ export function installerIn(installation: Installation): Installer | undefined {
   return installation.state === 'found' ? installation.installer : undefined;
 }
 
-/** Adds the `install` command to the remarks that ask for a chart value, if that is how the release is changed. */
+/** Changes nothing if Minutehand was installed in another way, such as with Helm. */
 export function withInstallAdvice(remarks: Remarks, installation: Installation): Remarks {
   const installer = installerIn(installation);
   if (installer === undefined) return remarks;

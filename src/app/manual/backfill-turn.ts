@@ -16,7 +16,10 @@ export interface Overrides {
   readonly despiteExclusion: boolean;
 }
 
-/** A first or last date does not count, because a backfill beyond it could never start. */
+/**
+ * Blocks during an exclusion, such as a freeze. The calendar's first and last date do not count, because a backfill
+ * after the last date could never start.
+ */
 function assertNotExcluded({ decision }: Entry, now: Instant): void {
   const timing = timingOf(decision);
   const hold = timing && exclusionHold(withoutLimits(timing), now);
@@ -33,7 +36,10 @@ function assertPredecessorHasSucceeded({ predecessor }: Entry, slots: readonly I
   }
 }
 
-/** A backfill that takes the group a second after each run would leave no turn to the ticks. */
+/**
+ * Lets a due member of the concurrency group go first. Otherwise a backfill would take the group again a second after
+ * each of its runs, and no tick would find it free.
+ */
 function assertNoMemberIsDue({ tick }: Evaluation, entry: Entry, slots: readonly Instant[]): void {
   const { group } = entry;
   if (group === undefined) return;

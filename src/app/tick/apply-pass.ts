@@ -42,7 +42,8 @@ export function checkPass(evaluation: Evaluation): CheckedPass {
   const { tick, input, saved } = evaluation;
   const { changeSet, problems } = dropUnsafeChanges(tick.reconciliation.changeSet, tick);
   const diagnostics = [...tick.diagnostics, ...problems];
-  if (changeSet === undefined || (saved && problems.length > 0))
+  const isUnsafeSavedPlan = saved && problems.length > 0;
+  if (changeSet === undefined || isUnsafeSavedPlan)
     throw diagnosticError('SelfCheckFailed', [...input.diagnostics, ...diagnostics]);
   const reconciliation = { ...tick.reconciliation, changeSet };
   const passedSelfCheck = problems.length === 0;
@@ -63,6 +64,7 @@ export async function applyPass(
     isWithheld: withheldWrites(checked, !isHealthOff),
     toleratesRejections,
     toleratesNamespaceOutage,
+    // Reused budget goes to writes outside the change set, which neither a saved plan nor the self-check has covered.
     reuseBudget: !checked.saved && checked.passedSelfCheck,
     isolation,
   });

@@ -1,6 +1,7 @@
 /**
- * Every read mode lists orders before their workloads. Another tick may start an order between two lists. If the Jobs
- * were listed first, the order's new Job would look deleted, and the order would fail while its Job runs.
+ * Lists orders before their workloads, which are the objects that carry them out, such as the Job of a BackupJob.
+ * Another tick may start an order between two lists. If the Jobs were listed first, the order's new Job would look
+ * deleted, and the order would fail while its Job runs.
  */
 
 import type { Driver } from '#core/kind/driver.ts';
@@ -48,16 +49,16 @@ function hasChangedOrder(driver: Driver, earlier: Observed, later: Observed): bo
 }
 
 /**
- * The workloads that stage 1 has listed and that must be listed again. With managed Jobs, stage 1 lists all Jobs, but
- * stage 2 can read a BackupJob again that another tick has started since.
+ * The types of workloads that must be listed again to keep that order. A tick reads in stages. With managed Jobs, the
+ * first stage lists all Jobs, and the second can then read a BackupJob that another tick has started in between.
  */
 export function outdatedWorkloads(
-  users: KindsAndDrivers,
+  readers: KindsAndDrivers,
   firstStage: Observed,
   withOrders: Observed,
 ): readonly ResourceType[] {
-  const listed = firstStageTypes(users);
-  return users.drivers.flatMap((driver) => {
+  const listed = firstStageTypes(readers);
+  return readers.drivers.flatMap((driver) => {
     const workloads = driver.beside.filter((type) => isAmong(listed, type));
     return workloads.length > 0 && hasChangedOrder(driver, firstStage, withOrders) ? workloads : [];
   });

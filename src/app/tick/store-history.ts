@@ -25,22 +25,23 @@ export async function storeHistory(
   history: StoredHistory,
   updates: HistoryUpdates,
 ): Promise<readonly Diagnostic[]> {
-  const failure = history.pages && (await saveHistory(session.store, history, updates, shard));
-  const { problem, lease } = history;
+  const saveFailure = history.pages && (await saveHistory(session.store, history, updates, shard));
+  const { problem: readProblem, lease } = history;
   // Shards would overwrite each other's copies, so the first one writes them all.
-  const copies = session.config.telemetry?.tenantHistory && !shard?.index && !problem;
-  const uncopied = copies && (await copyHistory(session, history, updates));
+  const isFirstShard = shard === undefined || shard.index === 0;
+  const shouldCopy = session.config.telemetry?.tenantHistory && isFirstShard && !readProblem;
+  const copyFailure = shouldCopy && (await copyHistory(session, history, updates));
   const problems: Diagnostic[] = [];
-  if (problem) {
-    const what = `${problem.message}; health is judged by the objects that exist`;
+  if (readProblem) {
+    const what = `${readProblem.message}; health is judged by the objects that exist`;
     problems.push(historyProblem(what, history.isDenied, lease));
   }
-  if (failure) {
-    const what = `the run history could not be stored: ${failure.message}`;
-    problems.push(historyProblem(what, failure.isDenied, lease));
+  if (saveFailure) {
+    const what = `the run history could not be stored: ${saveFailure.message}`;
+    problems.push(historyProblem(what, saveFailure.isDenied, lease));
   }
-  if (uncopied) {
-    const what = `the run history could not be copied for tenants: ${uncopied}`;
+  if (copyFailure) {
+    const what = `the run history could not be copied for tenants: ${copyFailure}`;
     problems.push({ code: 'HistoryUnavailable', severity: 'warning', what });
   }
   return problems;

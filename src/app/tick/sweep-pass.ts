@@ -1,29 +1,41 @@
-/** Cleans up the namespaces whose lists of runs are too long to read before the due runs start. */
+/**
+ * The sweep is a late pass of a tick that only deletes. It cleans up the namespaces whose lists of runs are too long
+ * to read before the due runs start.
+ */
 
 import type { Session } from '#app/load/session.ts';
 import { type PassContext, runLaterPass } from './apply-pass.ts';
 import { evaluate } from './tick.ts';
 import type { AppliedPass, LaterPass } from './tick-result.ts';
 
+function countDeletes({ report }: AppliedPass): number {
+  const changes = [...report.schedules, ...report.retention].flatMap(({ applied }) => applied);
+  return changes.filter(({ change, state }) => change.verb === 'delete' && state === 'done').length;
+}
+
 /** The sweep reads only the swept namespaces, creates no runs and gets the unused delete budget. */
 function sweepSession(
   session: Session,
   swept: ReadonlySet<string>,
-  { report }: AppliedPass,
+  mainPass: AppliedPass,
   isCancelled: () => boolean,
 ): Session {
   const { kinds, settings } = session;
+  // Only a driver that stores results, such as Backups, has something to sweep.
   const drivers = session.drivers.filter(({ archives }) => archives !== undefined);
   const types = [...kinds.map(({ resource }) => resource), ...drivers.flatMap(({ orders }) => orders)];
-  const namespaces = swept.has('') ? undefined : [...swept].sort();
-  const deletes = [...report.schedules, ...report.retention]
-    .flatMap(({ applied }) => applied)
-    .filter(({ change, state }) => change.verb === 'delete' && state === 'done').length;
-  const left = settings.maxDeletes !== undefined && {
-    maxDeletes: Math.max(0, settings.maxDeletes - deletes),
+  const isClusterWide = swept.has('');
+  const namespaces = isClusterWide ? undefined : [...swept].sort();
+  const unusedBudget = settings.maxDeletes !== undefined && {
+    maxDeletes: Math.max(0, settings.maxDeletes - countDeletes(mainPass)),
   };
   const reads = { isCancelled, sweep: { types, namespaces } };
-  return { ...session, drivers, reads, settings: { ...settings, maxCreates: 0, isSweep: true, ...left } };
+  return {
+    ...session,
+    drivers,
+    reads,
+    settings: { ...settings, maxCreates: 0, isSweep: true, ...unusedBudget },
+  };
 }
 
 /** Returns undefined if no sweep was postponed, or no time is left. A later tick then sweeps these namespaces. */

@@ -17,18 +17,25 @@ export function tickLimits(
 ): TickLimits {
   const logged = new Set<string>();
   const elapsedMs = (): number => ports.clock() - startedMs;
-  function stop(what: string, why: string): true {
-    if (!logged.has(why))
-      notices.push(notice(`${what} stopped after ${Math.round(elapsedMs() / 1000)} s: ${why}`, 'warning'));
+  function warnOnce(what: string, why: string): void {
+    if (logged.has(why)) return;
     logged.add(why);
+    notices.push(notice(`${what} stopped after ${Math.round(elapsedMs() / 1000)} s: ${why}`, 'warning'));
+  }
+  function reasonToStop(): string | undefined {
+    if (ports.isStopped()) return "it received a signal, for example at its pod's deadline";
+    return lease?.isLost() ? 'its Lease was taken over or could not be renewed' : undefined;
+  }
+  function isStopped(): boolean {
+    const reason = reasonToStop();
+    if (reason !== undefined) warnOnce('the tick', reason);
+    return reason !== undefined;
+  }
+  function isOutOfTime(): boolean {
+    const budgetMs = config.cleanupTimeMs ?? Infinity;
+    if (elapsedMs() < budgetMs) return false;
+    warnOnce('cleanup', 'budgets.cleanupTime is used up; if this repeats, give the tick more CPU or time');
     return true;
   }
-  return {
-    isStopped: () =>
-      (ports.isStopped() && stop('the tick', "it received a signal, for example at its pod's deadline")) ||
-      (lease?.isLost() === true && stop('the tick', 'its Lease was taken over or could not be renewed')),
-    isOutOfTime: () =>
-      elapsedMs() >= (config.cleanupTimeMs ?? Infinity) &&
-      stop('cleanup', 'budgets.cleanupTime is used up; if this repeats, give the tick more CPU or time'),
-  };
+  return { isStopped, isOutOfTime };
 }

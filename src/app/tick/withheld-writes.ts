@@ -1,4 +1,8 @@
-/** Recognizes the writes that the installation withholds on purpose. They are no failure of the tick. */
+/**
+ * Recognizes the writes that the installation forbids on purpose, such as a Job outside the chart's
+ * `workloadNamespaces`. Such a write does not fail the tick, unless that failure would be the only alarm for a
+ * schedule that does not start.
+ */
 
 import type { ApplyOptions } from '#app/apply/apply.ts';
 import { readOwnScheduler } from '#app/next-run/read-scheduler.ts';
@@ -22,18 +26,22 @@ function needsNoAlarmTest({ config, now }: Evaluation): (schedule: KubeObject) =
   return (schedule) => isMuted(schedule.metadata, now) || audienceOf()(toRoutable(schedule)) !== 'none';
 }
 
-/** @param hasHealth without it and a sink, a failed tick is the only alarm for a schedule that does not start */
+/**
+ * Returns a test for whether all failed writes of one schedule or order were withheld.
+ * @param hasHealth whether the tick checks health, without which no sink hears of the schedule
+ */
 export function withheldWrites(evaluation: Evaluation, hasHealth: boolean): ApplyOptions['isWithheld'] {
   const readScheduler = lazy(() => readOwnScheduler(evaluation));
   const needsNoAlarm = needsNoAlarmTest(evaluation);
   return async (owner, applied) => {
     if (!isOnlyRejected(applied, isOwnFault)) return false;
     const entry = evaluation.tick.reconciliation.entries.get(keyId(owner));
-    if (entry !== undefined && !(hasHealth && needsNoAlarm(entry.schedule.object))) return false;
+    const isTickOnlyAlarm = entry !== undefined && !(hasHealth && needsNoAlarm(entry.schedule.object));
+    if (isTickOnlyAlarm) return false;
     const scheduler = await readScheduler();
     if (entry?.decision && forbidsHandover({ kind: entry.kind, object: entry.schedule.object }, scheduler))
       return true;
-    // A managed Job has no health, so the failed tick is the only alarm for its pods.
+    // An owner without an entry is an order. A managed Job has no health, so a refused pod must still fail the tick.
     const lacksPermission = entry === undefined ? lacksJobPermission : lacksWorkloadPermission;
     return forbidsJobsIn(owner.namespace, scheduler) && isOnlyRejected(applied, lacksPermission);
   };

@@ -1,4 +1,7 @@
-/** Finds members of a concurrency group whose deadline can pass while they wait for their turn. */
+/**
+ * Finds members of a concurrency group whose starting deadline can pass while they wait for their turn. For example,
+ * `report` is due at 03:10 with a deadline of five minutes, and `backup` may hold the group from 03:00 to 04:00.
+ */
 
 import { compileSchedule } from '#core/decide/decide.ts';
 import { kindAndName } from '#core/group/group.ts';
@@ -33,6 +36,7 @@ interface Member {
   readonly deadlineSeconds: number | undefined;
 }
 
+/** Returns nothing for a schedule that is invalid or suspended, because it takes no turn. */
 function openMember(source: SourcedObject, context: Context): readonly Member[] {
   const kind = kindOf(source, context.kinds);
   const opened = kind && openSchedule(kind, source, context);
@@ -47,35 +51,45 @@ function openMember(source: SourcedObject, context: Context): readonly Member[] 
   return [{ source, schedule, timing: withoutLowerBound(compiled.timing), deadlineSeconds }];
 }
 
+/** Infinity after the last slot. */
+function secondsToNextSlot(timing: Timing, slot: Instant): number {
+  const next = firstAfter(timing, slot);
+  return next === undefined ? Infinity : next - slot;
+}
+
 /** Without a declared duration, a run is assumed to end within an hour, its time limit and its own interval. */
 function runSeconds({ source: { object }, timing }: Member, slot: Instant): number {
   const declared = parseDuration(object.metadata.annotations?.[MAX_DURATION_ANNOTATION] ?? '');
   const limit = valueAt(object.spec ?? {}, ['jobTemplate', 'spec', 'activeDeadlineSeconds']);
-  const interval = (firstAfter(timing, slot) ?? Infinity) - slot;
-  const assumed = Math.min(ASSUMED_RUN_SECONDS, typeof limit === 'number' ? limit : Infinity, interval);
+  const limitSeconds = typeof limit === 'number' ? limit : Infinity;
+  const assumed = Math.min(ASSUMED_RUN_SECONDS, limitSeconds, secondsToNextSlot(timing, slot));
   // A group starts one run in each tick, however short the runs are.
   return Math.ceil((declared ?? assumed) / TICK_SECONDS) * TICK_SECONDS;
 }
 
-/** Runs the latest slots of the other members one after another. Returns the last, if it ends after the deadline. */
+/**
+ * Simulates the latest run of each other member at or before `slot`, one after another. Returns the member that runs
+ * last, if the group is still busy when the slot's deadline passes.
+ */
 function holderPastDeadline(slot: Instant, deadline: number, others: readonly Member[]): Member | undefined {
   const turns = others.flatMap((member) => {
     const at = latestAtOrBefore(member.timing, slot);
     return at === undefined ? [] : [{ member, at }];
   });
   turns.sort((a, b) => a.at - b.at);
-  let end = 0;
-  for (const { member, at } of turns) end = Math.max(end, at) + runSeconds(member, at);
-  return end > slot + deadline ? turns.at(-1)?.member : undefined;
+  let groupFreeAt = 0;
+  for (const { member, at } of turns) groupFreeAt = Math.max(groupFreeAt, at) + runSeconds(member, at);
+  return groupFreeAt > slot + deadline ? turns.at(-1)?.member : undefined;
 }
 
+/** Returns a member that can hold the group past the deadline of one of this member's next slots. */
 function findHolder(member: Member, group: readonly Member[], now: Instant): Member | undefined {
   const { timing, deadlineSeconds } = member;
   if (deadlineSeconds === undefined) return undefined;
   const others = group.filter((other) => other !== member);
   for (const slot of enumerateSlots(timing, now, instant(now + LEAP_YEAR), CHECKED_SLOTS)) {
     // The next slot would replace this one anyway.
-    if ((firstAfter(timing, slot) ?? Infinity) <= slot + deadlineSeconds) continue;
+    if (secondsToNextSlot(timing, slot) <= deadlineSeconds) continue;
     const holder = holderPastDeadline(slot, deadlineSeconds, others);
     if (holder !== undefined) return holder;
   }

@@ -57,7 +57,8 @@ export function lossesAcrossRenames(
   if (newest === undefined || beforeRename.length === 0) return [];
   const own = new Set(backups);
   const renamedTo = applicationIn(newest.object);
-  return lossesBy(BY_SIZE, seriesAcrossRenames(backups, beforeRename), context)
-    .filter(({ last, affected }) => !own.has(last) && affected.some((one) => own.has(one)))
-    .map((loss) => ({ ...loss, renamedTo }));
+  const losses = lossesBy(BY_SIZE, seriesAcrossRenames(backups, beforeRename), context);
+  const crossesRename = ({ last, affected }: DataLoss): boolean =>
+    !own.has(last) && affected.some((one) => own.has(one));
+  return losses.filter(crossesRename).map((loss) => ({ ...loss, renamedTo }));
 }

@@ -11,9 +11,9 @@ export function targetArgument({ apiGroup, kind, name }: Application): string {
 }
 
 /**
- * An operator or a hosted service has its own roles. For example, a chart's tables belong to `shop`, and CloudNativePG's
- * Secret has the role `app`, which may not assign that owner. An exact restore then fails, and a merge gives the tables
- * to `app`.
+ * Chooses `restoreMode: merge` for a PostgreSQL Backup that moves to an operator or a hosted service, which has its
+ * own roles. For example, a chart's tables belong to `shop`, and CloudNativePG's Secret has the role `app`, which may
+ * not assign that owner. An exact restore then fails, and a merge gives the tables to `app`.
  */
 export function parametersForMove(
   { application, strategy, object }: RestorePoint,
@@ -22,5 +22,7 @@ export function parametersForMove(
   const { engine, isShipped } = engineOf(strategy.name, recordedParameters(object), 'restore');
   const isWorkload = target.apiGroup === 'apps';
   const isSameKind = target.apiGroup === application.group && target.kind === application.kind;
-  return engine === 'postgres' && isShipped && !isWorkload && !isSameKind ? { restoreMode: 'merge' } : {};
+  const isShippedPostgres = engine === 'postgres' && isShipped;
+  const hasOtherRoles = !isWorkload && !isSameKind;
+  return isShippedPostgres && hasOtherRoles ? { restoreMode: 'merge' } : {};
 }

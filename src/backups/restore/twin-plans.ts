@@ -61,10 +61,11 @@ export function backupsOfTwins(
 ): readonly (readonly ReadyBackup[])[] {
   const own = planOf(backup, referents);
   if (own === undefined) return [];
-  return objectsIfRead(referents.inNamespace(PLAN, backup.key.namespace))
-    .filter(
-      (plan) => plan !== own && isOfSameApplication(plan, backup.object) && hasSameParameters(plan, own),
-    )
-    .map((plan) => backupsOfPlan(plan, referents, now) ?? [])
-    .map((backups) => backups.filter((one) => !hasUnrelatedContents(one, backup)));
+  const isTwin = (plan: KubeObject): boolean =>
+    plan !== own && isOfSameApplication(plan, backup.object) && hasSameParameters(plan, own);
+  const twins = objectsIfRead(referents.inNamespace(PLAN, backup.key.namespace)).filter(isTwin);
+  return twins.map((twin) => {
+    const backups = backupsOfPlan(twin, referents, now) ?? [];
+    return backups.filter((one) => !hasUnrelatedContents(one, backup));
+  });
 }

@@ -4,7 +4,10 @@ import type { KubeObject } from '#core/object/object.ts';
 import { splitEntries } from '#core/slot/calendar/entries.ts';
 import { usesHash } from '#core/slot/calendar/hashed-fields.ts';
 
-/** A chart often leaves the namespace to its installer. The forecast of `H` is then a guess. */
+/**
+ * Notes a cron annotation with `H` in a manifest without a namespace. `H` stands for a value that is hashed from the
+ * namespace and the name. A chart often leaves the namespace to its installer, so the forecast is then a guess.
+ */
 export function hashNamespaceNotes({ metadata }: KubeObject): readonly Finding[] {
   const cron = metadata.annotations?.[CRON_ANNOTATION];
   if (metadata.namespace || typeof cron !== 'string') return [];

@@ -1,4 +1,7 @@
-/** Decides which past slots of a schedule with a calendar are due, if its next-slot record and its calendar disagree. */
+/**
+ * Decides which past slots of a schedule with a calendar are due, if its next-slot record and its calendar disagree.
+ * The record is the annotation in which ticks store the first slot that the schedule has yet to handle.
+ */
 
 import { writtenByOthersAt } from '#core/kind/edited-at.ts';
 import type { Schedule } from '#core/kind/kind.ts';
@@ -11,26 +14,38 @@ import { compileSchedule } from './decide.ts';
 import { keepsNextSlot } from './next-slot-change.ts';
 import type { Entry } from './settle.ts';
 
+/** A next-slot record whose time has passed, with the facts that explain it. */
 interface PastRecord {
+  /** The slot that the record names. */
   readonly recorded: Instant;
   /** The latest slot that the status or a run shows as handled. */
   readonly handled: Instant;
+  /** When someone other than Minutehand last wrote the object, if that is known. */
   readonly editedAt: Instant | undefined;
+  /** The slots that the calendar's annotations give. */
   readonly calendar: Timing;
+  /** The slots of the spec's expression, which the usual controller follows after a hand-back. */
   readonly spec: Timing;
 }
 
 /**
- * Returns the first time that may be due, if the record names a slot that is already handled.
- *
- * A tick that is killed before it updates the record leaves that state. The slots since then are due, except those
- * before an edit, which may have added them. A hand-back leaves it too, and the record then counts as missing.
+ * Tells apart the two ways in which a record comes to name a handled slot. True: a tick started the run, and was killed
+ * before it updated the record. False: the schedule was handed back, and its usual controller started the run.
  */
-function firstDueTime({ recorded, handled, editedAt, calendar, spec }: PastRecord): number {
-  const isOfCalendar = isSlotOf(calendar, handled);
-  const wasInterrupted =
-    editedAt === undefined ? isOfCalendar && recorded === handled : isOfCalendar || !isSlotOf(spec, handled);
-  return wasInterrupted ? later(handled, editedAt) + 1 : nextSlotOfSpec(spec, handled);
+function wasTickInterrupted({ recorded, handled, editedAt, calendar, spec }: PastRecord): boolean {
+  const isCalendarSlot = isSlotOf(calendar, handled);
+  if (editedAt === undefined) return isCalendarSlot && recorded === handled;
+  // The edit may have removed the slot from the calendar. The usual controller starts only slots of the spec.
+  return isCalendarSlot || !isSlotOf(spec, handled);
+}
+
+/** Returns the first time that may be due, if the record names a slot that is already handled. */
+function firstDueTime(record: PastRecord): number {
+  const { handled, editedAt, spec } = record;
+  // The slots since the interrupted tick are due, except those before an edit, which may have added them.
+  if (wasTickInterrupted(record)) return later(handled, editedAt) + 1;
+  // After a hand-back, the record counts as missing.
+  return nextSlotOfSpec(spec, handled);
 }
 
 /**
@@ -61,7 +76,10 @@ function readPastRecord(schedule: Schedule, handled: Instant, now: Instant): Pas
   };
 }
 
-/** Corrects the lower bound of an outdated record, and pins a due slot that the calendar no longer has. */
+/**
+ * If the record is outdated, this corrects the time up to which no slot is due (`basesAfter`). If it names a due slot
+ * that the calendar no longer has, this keeps that slot as the next one to run (`pin`).
+ */
 export function withSlotsDueAfterEdit(
   subject: Pick<Entry, 'kind' | 'schedule' | 'proved'>,
   now: Instant,

@@ -6,7 +6,7 @@ import { handoverAdvice } from './handover.ts';
 import type { Finding, Opened, Schedule, ScheduleKind, Settings } from './kind.ts';
 import { writerOf } from './writer.ts';
 
-const MOST_SHOWN = 80;
+const MAX_SHOWN_CHARACTERS = 80;
 const path = ['metadata', 'annotations', AFTER_ANNOTATION];
 
 /** @param text its `what` continues the annotation's name */
@@ -26,7 +26,8 @@ const ON_A_PLAN = afterFinding('warning', {
 
 /** Reports the annotation on a kind that cannot wait. */
 function unsupportedKind({ object: { kind }, restoreEvidence }: Schedule): Finding {
-  if (restoreEvidence !== undefined) return ON_A_PLAN;
+  const isPlan = restoreEvidence !== undefined;
+  if (isPlan) return ON_A_PLAN;
   return afterFinding('warning', {
     what: `has no effect on the kind ${kind}`,
     fix: 'remove it; only a CronJob can wait for a success',
@@ -42,19 +43,20 @@ function notHandedOver(kind: ScheduleKind, actor: string): Finding {
 
 function invalidName(text: string): Finding {
   return afterFinding('error', {
-    what: `has the invalid value ${JSON.stringify(text.slice(0, MOST_SHOWN))}`,
+    what: `has the invalid value ${JSON.stringify(text.slice(0, MAX_SHOWN_CHARACTERS))}`,
     why: 'a CronJob can wait for one CronJob or Plan in its own namespace',
     fix: 'use one name, such as extract or plan/orders-db; to wait for several, put them in a chain',
   });
 }
 
-/** The finding replaces a kind's general one about the same key. */
+/** Keeps the schedule running, and adds the finding in place of any other about this annotation. */
 function misconfigured(schedule: Schedule, finding: Finding): Opened {
   const others = schedule.findings.filter((one) => one.path.join() !== path.join());
   const misconfiguration = (): string => `${finding.what}; ${finding.fix}`;
   return { state: 'open', schedule: { ...schedule, findings: [...others, finding], misconfiguration } };
 }
 
+/** An annotation that has no effect gives a warning. An invalid name makes the schedule invalid. */
 export function withAfterAnnotation(kind: ScheduleKind, opened: Opened, settings: Settings): Opened {
   if (opened.state === 'invalid') return opened;
   const { schedule } = opened;

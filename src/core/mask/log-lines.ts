@@ -4,10 +4,14 @@ import { visibleText } from './log-text.ts';
 import { maskText, newMask } from './mask.ts';
 
 export const MASKED = '(masked)';
+/** The start of a PEM block that does not end in the same line. */
 const PEM_BEGIN = /-----BEGIN (?!.*-----END )/;
 const PEM_BODY = /^\s*(?:[A-Za-z\d+/=]*|(?:Proc-Type|DEK-Info): .*)\s*$/;
 
-/** The result takes the lines of one log in their order, because a key spans several. */
+/**
+ * Returns a function that masks one line. Call it with the lines of one log in their order, because a PEM key spans
+ * several.
+ */
 export function lineMasker(): (raw: string) => string {
   let isInPem = false;
   return (raw) => {

@@ -7,7 +7,7 @@ import type { Instant } from '#core/time/instant.ts';
 import { DAY, HOUR } from '#core/time/units.ts';
 import { type Period, secondsOf } from './period.ts';
 
-/** A weekend's stop repeats after seven days. */
+/** How far apart a gap and its repetition may be. A weekend's stop repeats after seven days. */
 const REPEAT_SECONDS = 8 * DAY;
 const SAME_TIME_SECONDS = 2 * HOUR;
 /** The weekly summary looks back eight days, and compares those gaps with earlier ones. */
@@ -35,8 +35,8 @@ export function isRepetition(gap: Period, all: readonly Period[]): boolean {
 }
 
 /**
- * In hindsight, the first stop of a series is routine too. One later gap can be chance, unless it came exactly a week
- * later.
+ * Whether the gap is a routine stop. Unlike `isRepetition`, this also looks at later gaps, so the first night of a
+ * series counts once two more have followed. One later gap can be chance, unless it came exactly a week later.
  */
 export function isRoutine(gap: Period, all: readonly Period[]): boolean {
   const repetitions = all.filter((other) => other.to > gap.to && resembles(other, gap));

@@ -1,3 +1,5 @@
+/** Reads the annotation `minutehand.dev/after`, in which a follower names its predecessor. */
+
 import { AFTER_ANNOTATION } from './annotations.ts';
 import type { KubeObject } from './object.ts';
 
@@ -7,6 +9,7 @@ export interface PredecessorName {
   readonly name: string;
 }
 
+/** A name with an optional kind, such as `extract` or `plan/orders-db`. */
 const REFERENCE = /^(?:([Cc]ron[Jj]ob|[Pp]lan)\/)?([a-z0-9](?:[a-z0-9.-]{0,251}[a-z0-9])?)$/;
 
 export function canFollow({ kind }: KubeObject): boolean {

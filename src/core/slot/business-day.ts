@@ -1,13 +1,17 @@
+/**
+ * Finds the day of a month that `B#n` names. A set of days is a number with day 1 at bit 0. In this file, `firstDay`
+ * is the month's first day, counted from the epoch, and `length` is its number of days.
+ */
+
 import { weekdayOf } from '#core/time/civil.ts';
 import { highestBit, lowestBit } from './bits.ts';
-
-/* The days of a month are bits, day 1 at bit 0. `first` is the month's first day since the epoch. */
 
 /** `B#n`: the nth Monday to Friday of a month that is no holiday. A negative n counts from the end. */
 export interface BusinessDay {
   readonly kind: 'business-day';
   readonly nth: number;
-  readonly holidaysIn?: ((first: number, length: number) => number) | undefined;
+  /** Returns the set of a month's holidays. */
+  readonly holidaysIn?: ((firstDay: number, length: number) => number) | undefined;
   /** A run that the holidays would drop stays on the day that it has without them. */
   readonly keepsLostRun?: boolean;
 }
@@ -15,19 +19,22 @@ export interface BusinessDay {
 /** Every month has this many days from Monday to Friday. */
 export const MAX_BUSINESS_DAY = 20;
 
-/** A longer closure drops the run, instead of moving it. */
+/** Holidays can move a run by this many days. If they would move it further, the month has no run. */
 export const MAX_MOVE_DAYS = 14;
 
 /** Monday to Friday of two weeks that begin on a Sunday. */
 const TWO_WEEKS = 0b0111110_0111110;
 
-function workdaysOf(first: number, length: number): number {
-  const week = (TWO_WEEKS >> weekdayOf(first)) & 127;
-  const weeks = week | (week << 7) | (week << 14) | (week << 21) | (week << 28);
-  return weeks & (-1 >>> (32 - length));
+function workdaysOf(firstDay: number, length: number): number {
+  const firstWeek = (TWO_WEEKS >> weekdayOf(firstDay)) & 0b1111111;
+  const fiveWeeks = firstWeek | (firstWeek << 7) | (firstWeek << 14) | (firstWeek << 21) | (firstWeek << 28);
+  const allDaysOfMonth = -1 >>> (32 - length);
+  return fiveWeeks & allDaysOfMonth;
 }
 
-/** Returns the index of the nth of these days, or undefined if there are fewer. */
+/**
+ * Returns the bit index of the nth of these days, or undefined if there are fewer. A negative n counts from the end.
+ */
 function nthDay(days: number, nth: number): number | undefined {
   const outermost = nth > 0 ? lowestBit : highestBit;
   let left = days;
@@ -35,10 +42,10 @@ function nthDay(days: number, nth: number): number | undefined {
   return left === 0 ? undefined : outermost(left);
 }
 
-/** Returns 0 if the month loses its run. */
-export function businessDayBit(day: BusinessDay, first: number, length: number): number {
-  const workdays = workdaysOf(first, length);
-  const holidays = day.holidaysIn?.(first, length) ?? 0;
+/** Returns the set with the one day of the month's run, or 0 if the month loses its run. */
+export function businessDayBit(day: BusinessDay, firstDay: number, length: number): number {
+  const workdays = workdaysOf(firstDay, length);
+  const holidays = day.holidaysIn?.(firstDay, length) ?? 0;
   const usual = nthDay(workdays, day.nth) ?? 0;
   const moved = nthDay(workdays & ~holidays, day.nth);
   if (moved !== undefined && Math.abs(moved - usual) <= MAX_MOVE_DAYS) return 1 << moved;

@@ -11,6 +11,9 @@ import { convertWeekdays, type Numbering } from './foreign-weekdays.ts';
 
 type Fields = readonly string[];
 
+/**
+ * The place where the expression is written: its cron dialect, and a test for whether fields are valid in a dialect.
+ */
 interface Target {
   readonly dialect: Dialect;
   readonly accepts: (fields: Fields, dialect: Dialect) => boolean;
@@ -22,8 +25,10 @@ const ONE_DAY_FIELD =
   'remove it, and note that a day here matches if either day field does, while Spring needs both';
 const NO_SECONDS = 'a schedule has at most one slot in a minute, so repeat the work in the container';
 
-/** Returns undefined unless the fields are valid here or in a calendar. */
-function use(fields: Fields | undefined, { dialect, accepts }: Target): string | undefined {
+/**
+ * Advises the fields, as in "use `0 3 * * *`". Returns undefined unless they are valid in the target or in a calendar.
+ */
+function adviceToUse(fields: Fields | undefined, { dialect, accepts }: Target): string | undefined {
   if (fields === undefined) return undefined;
   const advice = `use \`${fields.join(' ')}\``;
   if (accepts(fields, dialect)) return advice;
@@ -41,35 +46,35 @@ function convert(fields: Fields, numbering: Numbering): Fields | undefined {
   return weekdays === undefined ? undefined : [minute, hour, day, month, weekdays];
 }
 
-function withSeconds(advice: string, seconds: string): string {
+function withSecondsNote(advice: string, seconds: string): string {
   if (!/^[0-5]?\d$/.test(seconds)) return NO_SECONDS;
   return Number(seconds) === 0
     ? advice
     : `${advice}; runs then start ${plural(Number(seconds), 'second')} earlier`;
 }
 
-function withYear(advice: string, year: string): string {
+function withYearNote(advice: string, year: string): string {
   return year === '*'
     ? advice
     : `${advice}, and exclude the other years in the annotation ${EXCEPT_ANNOTATION}`;
 }
 
 function awsFix(fields: Fields, target: Target): string {
-  const advice = use(convert(fields.slice(0, 5), 'quartz'), target) ?? BY_HAND;
-  return `this is the syntax of AWS, which adds a year and counts Sunday as 1; ${withYear(advice, fields[5] ?? '*')}`;
+  const advice = adviceToUse(convert(fields.slice(0, 5), 'quartz'), target) ?? BY_HAND;
+  return `this is the syntax of AWS, which adds a year and counts Sunday as 1; ${withYearNote(advice, fields[5] ?? '*')}`;
 }
 
 /** Six fields with a `?` may also come from Spring. */
 function quartzFix([seconds = '', ...rest]: Fields, target: Target): string {
   const five = rest.slice(0, 5);
   const year = rest[5];
-  const quartz = use(convert(five, 'quartz'), target);
-  const spring = year === undefined ? use(convert(five, 'spring'), target) : undefined;
+  const quartz = adviceToUse(convert(five, 'quartz'), target);
+  const spring = year === undefined ? adviceToUse(convert(five, 'spring'), target) : undefined;
   if (spring !== undefined && spring === quartz)
-    return `there is no field for seconds; ${withSeconds(spring, seconds)}`;
+    return `there is no field for seconds; ${withSecondsNote(spring, seconds)}`;
   const ifSpring = spring === undefined ? '' : `; if it comes from Spring, ${spring}`;
   const advice = `${quartz ?? BY_HAND}${ifSpring}`;
-  const limited = withSeconds(withYear(advice, year ?? '*'), seconds);
+  const limited = withSecondsNote(withYearNote(advice, year ?? '*'), seconds);
   return `this is the syntax of Quartz, which adds seconds and counts Sunday as 1; ${limited}`;
 }
 
@@ -78,16 +83,17 @@ function sixFieldsFix(fields: Fields, target: Target): string {
   const [seconds = '', ...rest] = fields;
   const [, , day, , weekday = ''] = rest;
   const hasBothDays = day !== '*' && weekday !== '*';
-  const withoutFirst =
-    hasBothDays || weekday.includes('/') ? undefined : use(convert(rest, 'spring'), target);
+  const isAmbiguous = hasBothDays || weekday.includes('/');
+  const withoutFirst = isAmbiguous ? undefined : adviceToUse(convert(rest, 'spring'), target);
   if (seconds === '0' && withoutFirst !== undefined) return `there is no field for seconds; ${withoutFirst}`;
-  const withoutLast = use(fields.slice(0, 5), target);
-  const ifSeconds = `if the first field means seconds, ${withSeconds(withoutFirst ?? (hasBothDays ? ONE_DAY_FIELD : BY_HAND), seconds)}`;
+  const withoutLast = adviceToUse(fields.slice(0, 5), target);
+  const fallback = hasBothDays ? ONE_DAY_FIELD : BY_HAND;
+  const ifSeconds = `if the first field means seconds, ${withSecondsNote(withoutFirst ?? fallback, seconds)}`;
   return withoutLast === undefined ? ifSeconds : `${ifSeconds}; if the last field is extra, ${withoutLast}`;
 }
 
 function spacedListFix(joined: Fields, target: Target): string {
-  const advice = joined.length === 5 ? use(joined, target) : undefined;
+  const advice = joined.length === 5 ? adviceToUse(joined, target) : undefined;
   return `a list has no space before or after a comma; ${advice ?? 'remove the spaces'}`;
 }
 
@@ -101,9 +107,10 @@ export function fieldCountFix(written: Fields, target: Target): string {
   const joined = splitWords(text.replace(/ ?, ?/g, ','));
   if (joined.length < fields.length) return spacedListFix(joined, target);
   // AWS and Quartz need a `?` in one day field. Quartz has it one field later, after the seconds.
-  if (fields.length === 6 && (fields[2] === '?' || fields[4] === '?')) return awsFix(fields, target);
-  if (fields.length <= 7 && fields.length >= 6 && (fields[3] === '?' || fields[5] === '?'))
-    return quartzFix(fields, target);
+  const isAws = fields.length === 6 && (fields[2] === '?' || fields[4] === '?');
+  if (isAws) return awsFix(fields, target);
+  const isQuartz = [6, 7].includes(fields.length) && (fields[3] === '?' || fields[5] === '?');
+  if (isQuartz) return quartzFix(fields, target);
   if (fields.length === 6) return sixFieldsFix(fields, target);
   return fields.length === 7 ? `there are no fields for seconds and years; ${BY_HAND}` : FIVE_FIELDS;
 }

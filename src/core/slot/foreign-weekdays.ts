@@ -11,11 +11,15 @@ const RANGE = /^(\*|\w+)(?:-(\w+))?(?:\/([1-9]))?$/;
 /** A name or a digit as a number of the other scheduler. */
 function numberOf(text: string, numbering: Numbering): number | undefined {
   const named = WEEKDAY_NAMES.indexOf(text.toLowerCase());
-  if (numbering === 'quartz') return named >= 0 ? named + 1 : /^[1-7]$/.test(text) ? Number(text) : undefined;
+  if (numbering === 'quartz') {
+    if (named >= 0) return named + 1;
+    return /^[1-7]$/.test(text) ? Number(text) : undefined;
+  }
   if (named >= 0) return named === 0 ? 7 : named;
   return /^[0-7]$/.test(text) ? Number(text) : undefined;
 }
 
+/** Converts a number of the other scheduler to cron's, in which Sunday is 0. */
 function weekdayOf(value: number, numbering: Numbering): number {
   return (numbering === 'quartz' ? value - 1 : value) % 7;
 }
@@ -23,9 +27,10 @@ function weekdayOf(value: number, numbering: Numbering): number {
 /** The weekdays of a value, a range or a step as bits, Sunday at bit 0. */
 function rangeBits(element: string, numbering: Numbering): number | undefined {
   const [, low = '', high, step] = RANGE.exec(element) ?? [];
-  const isOpen = low === '*' || step !== undefined;
+  const reachesEndOfWeek = low === '*' || step !== undefined;
   const first = low === '*' ? 1 : numberOf(low, numbering);
-  const last = high === undefined ? (isOpen ? 7 : first) : numberOf(high, numbering);
+  const impliedLast = reachesEndOfWeek ? 7 : first;
+  const last = high === undefined ? impliedLast : numberOf(high, numbering);
   if (first === undefined || last === undefined) return undefined;
   // Any range of Quartz can wrap. In Spring, a range wraps only if it begins with Sunday.
   const wraps = numbering === 'quartz' ? last < first : first === 7 && high !== undefined;
@@ -45,6 +50,10 @@ function listOf(bits: number): string {
   return runs.join(',');
 }
 
+/**
+ * Converts one element of a list. It stays as written if it means the same here: `MON-FRI` stays, and Quartz's `2-6`
+ * becomes `1-5`.
+ */
 function convertElement(element: string, numbering: Numbering): string | undefined {
   // In Quartz, a bare L is the last day of the week.
   if (element === 'L') return numbering === 'quartz' ? '6' : undefined;
@@ -58,7 +67,8 @@ function convertElement(element: string, numbering: Numbering): string | undefin
   if (bits === undefined) return undefined;
   const bitsHere = fieldBits(element, 0, element.length, WEEKDAYS_TO_6) & ~STAR_BIT;
   // A calendar reads `SUN` at the end of a range as 7, and a spec as 0.
-  return bitsHere === bits && !element.includes('-SUN') ? element : listOf(bits);
+  const meansSameHere = bitsHere === bits && !element.includes('-SUN');
+  return meansSameHere ? element : listOf(bits);
 }
 
 /** Returns undefined if the field is invalid in the other scheduler. */

@@ -1,6 +1,7 @@
 /**
- * Selects the schedules that get a text description. A form is listed only if cronstrue's words for it are right and
- * cannot be misread, so a new form of a field gets none.
+ * Selects the schedules that get a description in words, such as "At 03:00, every day". The library cronstrue writes
+ * it. Each field has a form, such as a list or a range, and only forms whose words are right and cannot be misread are
+ * accepted.
  */
 
 import { splitWords } from './blanks.ts';
@@ -22,7 +23,10 @@ const TIME_SPECS = [MINUTES_LOW, HOURS];
 const SPECS = [...TIME_SPECS, DAYS, MONTHS, WEEKDAYS_TO_7];
 const VALUE = /^(?:\d{1,2}|[a-z]{3})$/i;
 
-/** The forms of the minute for each form of the hour. Others give words such as "Every 10 minutes, at 09:00 and 12:00". */
+/**
+ * For each form of the hour, the accepted forms of the minute. Others give words such as "Every 10 minutes, at 09:00
+ * and 12:00".
+ */
 const MINUTE_FORMS: Readonly<Record<Form, readonly Form[]>> = {
   all: ['all', 'one', 'list', 'range', 'step'],
   one: ['all', 'one', 'range', 'step'],
@@ -31,7 +35,10 @@ const MINUTE_FORMS: Readonly<Record<Form, readonly Form[]>> = {
   step: ['one', 'list'],
 };
 
-/** A step starts again with each hour, day or year, so "every N" is true only if N divides that. Months and weeks are uneven. */
+/**
+ * A step starts again with each hour, day or year, so "every N" is true only if N divides that: a step of 7 minutes
+ * runs at :56 and again at :00. Steps in the day of month or of week are never accepted.
+ */
 function readStep(step: number, spec: FieldSpec): Field | undefined {
   if (step === 1) return ALL;
   const period = spec.max - spec.min + 1;
@@ -39,6 +46,7 @@ function readStep(step: number, spec: FieldSpec): Field | undefined {
   return isEven ? { form: 'step', text: `*/${step}` } : undefined;
 }
 
+/** Returns undefined if a word is no value of the field, or if a value is repeated. */
 function readValues(words: readonly string[], spec: FieldSpec): readonly number[] | undefined {
   const values = words.map((word) => (VALUE.test(word) ? valueAt(word, 0, word.length, spec) : -1));
   // Both 0 and 7 are Sunday.
@@ -65,7 +73,9 @@ function readListOrRange(text: string, spec: FieldSpec): Field | undefined {
 
 /** Returns the five fields that have the same slots as the timing, or undefined if it gets no words. */
 export function plainExpression(timing: Timing): string | undefined {
-  if (timing.seeded || timing.never || linesOf(timing).some(({ fields }) => fields.either)) return undefined;
+  // The words would not show `H` or jitter, or that a day matches if either of the two day fields does.
+  const matchesEitherDay = linesOf(timing).some(({ fields }) => fields.either);
+  if (timing.seeded || timing.never || matchesEitherDay) return undefined;
   const written = withoutZonePrefix(timing.expression).trim();
   // Several lines, or an exclusion, make more than five words.
   const words = splitWords(macroFields(written) ?? written);

@@ -10,8 +10,13 @@ export type Installer = 'install' | 'export';
 
 /** A value alone changes nothing, because the cluster gets the generated files. */
 const EXPORT_STEPS = 'edit values.yaml, run minutehand install --export DIR, and apply the result';
-const ADVICE = /^ \((?:minutehand install |edit values\.yaml, )/;
+/** The start of the advice that this file adds. A message that passes here twice must not get it twice. */
+const EXISTING_ADVICE = /^ \((?:minutehand install |edit values\.yaml, )/;
 
+/**
+ * Matches "the chart's value health.podLogs", and captures the key. It also matches "the chart's values", without a
+ * key.
+ */
 const NAMED_VALUE = /the chart's (?:value `?([\w.-]*\w)`?(?: or backups\.claim|=true)?|values\b)/g;
 
 /** These values are maps, which are easier to write in a file. */
@@ -34,7 +39,7 @@ export function withInstallCommand(
   if (installer === undefined) return message;
   return message.replace(NAMED_VALUE, (words, key: string | undefined, at: number) => {
     const advice = installer === 'export' ? EXPORT_STEPS : commandFor(key, namespace || 'NAMESPACE');
-    const hasAdvice = ADVICE.test(message.slice(at + words.length));
+    const hasAdvice = EXISTING_ADVICE.test(message.slice(at + words.length));
     return hasAdvice ? words : `${words} (${advice})`;
   });
 }

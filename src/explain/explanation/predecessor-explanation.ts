@@ -1,3 +1,5 @@
+/** Tells `explain` which slot of its predecessor a follower waits for, and what has become of that slot. */
+
 import type { NeededState, Predecessor } from '#core/after/predecessor.ts';
 import { stateOf } from '#core/after/predecessor-runs.ts';
 import { dueSlotsOf } from '#core/decide/entry-timing.ts';
@@ -14,17 +16,23 @@ export interface PredecessorExplanation extends PredecessorName {
   readonly problem: string | undefined;
 }
 
+function slotToExplain(predecessor: Predecessor, decision: Decision): Instant | undefined {
+  const nextSlot = 'next' in decision ? decision.next : undefined;
+  const due = dueSlotsOf(decision);
+  if (due === undefined) return nextSlot;
+  // Once the follower's next slot has taken over, no success releases the due one.
+  const isTakenOver = predecessor.holdOf(due.slot, due.next)?.takenOverAt !== undefined;
+  return isTakenOver ? (due.next ?? nextSlot) : due.slot;
+}
+
 export function explainPredecessor(predecessor: Predecessor, decision: Decision): PredecessorExplanation {
   const { kind, name } = predecessor;
-  const owed = dueSlotsOf(decision);
-  const isTakenOver = owed && predecessor.holdOf(owed.slot, owed.next)?.takenOverAt !== undefined;
-  const due = isTakenOver ? owed.next : owed?.slot;
-  const slot = due ?? ('next' in decision ? decision.next : undefined);
+  const slot = slotToExplain(predecessor, decision);
   const hold = slot && predecessor.holdOf(slot);
-  if (hold !== undefined && hold.needed === undefined)
-    return { kind, name, slot, needed: undefined, problem: hold.what };
+  const isPredecessorUnusable = hold !== undefined && hold.needed === undefined;
+  if (isPredecessorUnusable) return { kind, name, slot, needed: undefined, problem: hold.what };
   const runs = predecessor.read();
-  const from = slot && predecessor.needed(slot);
-  const needed = runs && from && { slot: from, state: stateOf(runs, from) };
+  const neededSlot = slot && predecessor.needed(slot);
+  const needed = runs && neededSlot && { slot: neededSlot, state: stateOf(runs, neededSlot) };
   return { kind, name, slot, needed, problem: predecessor.problem?.what };
 }

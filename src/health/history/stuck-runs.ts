@@ -1,4 +1,7 @@
-/** Records the slots that a stuck run blocks as missed. Slots blocked by a normal overrun stay skipped. */
+/**
+ * Records the slots that a stuck run blocks as missed. Slots blocked by a normal overrun stay skipped. In this file,
+ * `stored` is the history as the previous tick left it.
+ */
 
 import { STUCK_SECONDS } from '#core/decide/stuck-run.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -7,9 +10,11 @@ import { type SeriesView, storedCause } from './record-runs.ts';
 import { isOfRun, type SlotRecord } from './records.ts';
 import { behindStuckRunCause, reasonOf, stuckCause, wasStuck } from './stored-causes.ts';
 
-/** Whether a run has outlasted its following slot by an hour. */
+/** Whether a run that took `seconds` has outlasted its following slot by an hour: over two hours for an hourly job. */
 export function isFarOverdue(slot: Instant, seconds: number, next: SeriesView['next']): boolean {
-  return seconds > (next(slot) ?? slot) - slot + STUCK_SECONDS;
+  const nextSlot = next(slot);
+  const intervalSeconds = nextSlot === undefined ? 0 : nextSlot - slot;
+  return seconds > intervalSeconds + STUCK_SECONDS;
 }
 
 function longestUsualSeconds(records: readonly SlotRecord[]): number {
@@ -22,25 +27,39 @@ function markedAsStuck(record: SlotRecord): SlotRecord {
 }
 
 /** Whether an unfinished run still has a problem, long after it should have ended. */
-function isLongStuck(record: SlotRecord, before: readonly SlotRecord[], { now, next }: SeriesView): boolean {
+function isLongStuck(record: SlotRecord, stored: readonly SlotRecord[], { now, next }: SeriesView): boolean {
   const { outcome, cause, slot, startedAt = slot } = record;
   if (outcome !== 'running' || cause === undefined) return false;
   const seconds = now - startedAt;
-  return isFarOverdue(slot, seconds, next) && seconds > 2 * longestUsualSeconds(before);
+  return isFarOverdue(slot, seconds, next) && seconds > 2 * longestUsualSeconds(stored);
 }
 
-/** Keeps the problem of a run that was stuck for long, or that has waited until a later one superseded it. */
-function withEarlierProblem(record: SlotRecord, before: readonly SlotRecord[], view: SeriesView): SlotRecord {
+function storedVersionOf(record: SlotRecord, stored: readonly SlotRecord[]): SlotRecord | undefined {
+  return stored.find((one) => keyOfRecord(one) === keyOfRecord(record));
+}
+
+/** A run that was stuck for long keeps that cause after its problem has passed, even if it then succeeds. */
+function withStoredStuckCause(record: SlotRecord, stored: readonly SlotRecord[]): SlotRecord {
+  const earlier = storedVersionOf(record, stored);
+  return earlier !== undefined && wasStuck(earlier) ? { ...record, cause: earlier.cause } : record;
+}
+
+/** A run that had a problem until a later one superseded it counts as missed, and not as skipped. */
+function missedIfItHadProblem(skipped: SlotRecord, stored: readonly SlotRecord[]): SlotRecord {
+  const earlier = storedVersionOf(skipped, stored);
+  if (earlier?.outcome !== 'running' || earlier.cause === undefined) return skipped;
+  return markedAsStuck({ ...skipped, outcome: 'missed', cause: earlier.cause });
+}
+
+/** Marks the record of a run that is stuck now, or that earlier ticks saw stuck. */
+function withEarlierProblem(record: SlotRecord, stored: readonly SlotRecord[], view: SeriesView): SlotRecord {
   if (record.isManual) return record;
-  if (isLongStuck(record, before, view)) return markedAsStuck(record);
-  const { outcome, seconds = Infinity, cause } = record;
-  const mayHaveBeenStuck = isOfRun(record) && cause === undefined && seconds > STUCK_SECONDS;
-  if (!mayHaveBeenStuck && outcome !== 'skipped') return record;
-  const earlier = before.find((one) => keyOfRecord(one) === keyOfRecord(record));
-  if (earlier?.cause === undefined) return record;
-  if (mayHaveBeenStuck) return wasStuck(earlier) ? { ...record, cause: earlier.cause } : record;
-  if (earlier.outcome !== 'running') return record;
-  return markedAsStuck({ ...record, outcome: 'missed', cause: earlier.cause });
+  if (isLongStuck(record, stored, view)) return markedAsStuck(record);
+  const { outcome, seconds, cause } = record;
+  const mayHaveLastedLong = seconds === undefined || seconds > STUCK_SECONDS;
+  const mayHaveBeenStuck = isOfRun(record) && cause === undefined && mayHaveLastedLong;
+  if (mayHaveBeenStuck) return withStoredStuckCause(record, stored);
+  return outcome === 'skipped' ? missedIfItHadProblem(record, stored) : record;
 }
 
 function isBehindActiveRun(record: SlotRecord): boolean {
@@ -56,8 +75,8 @@ function isBehindStuckRun(record: SlotRecord): boolean {
  * that they stay one record while that cause varies.
  */
 function withBlockedSlots(records: readonly SlotRecord[], view: SeriesView): readonly SlotRecord[] {
-  const holder = records.findLastIndex((one) => isOfRun(one) && !one.isManual);
-  const later = records.slice(holder + 1);
+  const lastRunIndex = records.findLastIndex((one) => isOfRun(one) && !one.isManual);
+  const later = records.slice(lastRunIndex + 1);
   if (!later.some(isBehindActiveRun)) return records;
   const stuck = view.stuckRun?.();
   // The run may have ended since its last slot was recorded.
@@ -69,14 +88,14 @@ function withBlockedSlots(records: readonly SlotRecord[], view: SeriesView): rea
   const relabelled = later.map((one) =>
     isBehindActiveRun(one) || isBehindStuckRun(one) ? { ...one, ...lost } : one,
   );
-  return [...records.slice(0, holder + 1), ...relabelled];
+  return [...records.slice(0, lastRunIndex + 1), ...relabelled];
 }
 
 export function withStuckRuns(
-  before: readonly SlotRecord[],
+  stored: readonly SlotRecord[],
   records: readonly SlotRecord[],
   view: SeriesView,
 ): readonly SlotRecord[] {
-  const explained = records.map((record) => withEarlierProblem(record, before, view));
+  const explained = records.map((record) => withEarlierProblem(record, stored, view));
   return withBlockedSlots(explained, view);
 }

@@ -21,7 +21,7 @@ export interface BackfillSlot {
 
 type Known = Pick<BackfillSlot, 'outcome' | 'cause' | 'runs'>;
 
-function byRuns(runs: readonly Run[]): Known {
+function knownFromRuns(runs: readonly Run[]): Known {
   const keysOf = (some: readonly Run[]): readonly ObjectKey[] => some.map(({ object }) => keyOf(object));
   const failed = runs.filter(({ phase }) => phase === 'failed');
   if (failed.length > 0) return { outcome: 'failed', runs: keysOf(failed) };
@@ -30,14 +30,17 @@ function byRuns(runs: readonly Run[]): Known {
   return { outcome: hasSucceeded ? 'succeeded' : 'skipped', runs: keysOf(runs) };
 }
 
-/** The status proves only the success of the last slot, and only if no remaining run accounts for it. */
+/**
+ * Whether the schedule's status shows that the slot has succeeded. The status has only the last slot and the time of
+ * the last success. If a run that still exists ended at that time, the success is that run's, and not this slot's.
+ */
 function hasSucceededByStatus({ schedule, runs }: Entry, slot: Instant): boolean {
   const { anchor, anchorFrom, recordedSuccess = 0 } = schedule;
   if (anchorFrom !== 'status' || slot !== anchor || recordedSuccess < slot) return false;
   return !runs.some(({ phase, finishedAt }) => phase === 'succeeded' && finishedAt === recordedSuccess);
 }
 
-function byRecords(entry: Entry, history: ScheduleHistory | undefined, slot: Instant): Known {
+function knownFromRecords(entry: Entry, history: ScheduleHistory | undefined, slot: Instant): Known {
   const records = history?.series[0]?.records ?? [];
   const record = records.findLast((one) => !one.isManual && one.slot <= slot && slot <= one.last);
   // The run is gone, so a record of it as running is out of date.
@@ -56,7 +59,7 @@ export function backfillSlots(
   const left = new Set(backfill.leftSlots);
   return backfill.times.map((slot): BackfillSlot => {
     const runs = runsBySlot.get(slot);
-    const known = runs === undefined ? byRecords(entry, history, slot) : byRuns(runs);
+    const known = runs === undefined ? knownFromRecords(entry, history, slot) : knownFromRuns(runs);
     if (created.has(slot)) return { slot, ...known, action: 'create' };
     return { slot, ...known, action: left.has(slot) ? 'left' : 'none' };
   });

@@ -24,24 +24,28 @@ function unexplainedSlots(
   const { anchor, anchorFrom, recordedSuccess = 0 } = schedule;
   const records = context.recordsOf('').filter(({ isManual }) => !isManual);
   const running = records.filter(({ outcome }) => outcome === 'running').map(({ slot }) => slot);
-  const last = records.find((one) => one.slot <= anchor && anchor <= one.last);
-  const isNew = last === undefined && context.now - anchor <= RECENT_SECONDS;
-  // The history tries that slot again once the CronJob controller has updated the status.
-  const isOpen = isNew || (last?.outcome === 'unknown' && isLeftToOthers && !schedule.suspended);
-  const slots = anchorFrom === 'status' && isOpen ? [anchor, ...running] : running;
+  const anchorRecord = records.find((one) => one.slot <= anchor && anchor <= one.last);
+  const isAnchorNew = anchorRecord === undefined && context.now - anchor <= RECENT_SECONDS;
+  // The history tries an unknown slot again once the CronJob controller has updated the status.
+  const isAnchorRetried = anchorRecord?.outcome === 'unknown' && isLeftToOthers && !schedule.suspended;
+  const lacksAnchorOutcome = anchorFrom === 'status' && (isAnchorNew || isAnchorRetried);
+  const slots = lacksAnchorOutcome ? [anchor, ...running] : running;
   return slots.filter((slot) => slot > recordedSuccess && !runs.some((run) => run.slot === slot));
 }
 
+/** Adds a successful run for each vanished Job whose completion an event shows. */
 export function withCompletedJobs(entry: Entry, context: HealthContext): Entry {
   const { apiVersion, metadata } = entry.schedule.object;
-  const { ttlSeconds = Infinity } = entry.schedule;
-  if (entry.kind.run.kind !== 'Job' || ttlSeconds > context.tolerance) return entry;
+  const { ttlSeconds } = entry.schedule;
+  const hasShortTtl = ttlSeconds !== undefined && ttlSeconds <= context.tolerance;
+  if (entry.kind.run.kind !== 'Job' || !hasShortTtl) return entry;
   const slots = unexplainedSlots(entry, context);
   if (slots.length === 0) return entry;
   const namespace = metadata.namespace ?? '';
   const events = context.evidence.completions?.(namespace) ?? [];
   const completed = events.flatMap((event): Run | [] => {
     const name = textMember(event['regarding'] as Json, 'name') ?? '';
+    // A Job's name has its slot only to the minute.
     const minute = slotInJobName(entry.schedule.object, name);
     const slot = slots.find((one) => one - (one % 60) === minute);
     if (slot === undefined) return [];

@@ -7,21 +7,28 @@ import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { Freeze, RunFacts } from './health.ts';
 
+/**
+ * A schedule is frozen if an exclusion covers the present and drops a slot. An exclusion of each night from 22:00 to
+ * 06:00 does not freeze a job that runs at noon, so it only sets `isExcluded`.
+ */
 export function findFreeze(
   timing: Timing | undefined,
   now: Instant,
 ): Pick<RunFacts, 'freeze' | 'isExcluded'> {
   if (!timing?.calendar?.exclusions.length) return {};
-  const own = withoutLowerBound(timing);
-  if (hasEnded(own, now) && firstAfter(own, now) === undefined) return { freeze: { state: 'ended' } };
-  // The time before a first date is no freeze.
-  const unlimited = withoutLimits(own);
+  const unbounded = withoutLowerBound(timing);
+  const isOver = hasEnded(unbounded, now) && firstAfter(unbounded, now) === undefined;
+  if (isOver) return { freeze: { state: 'ended' } };
+  // The limits are the calendar's first and last date. The time before a first date is no freeze.
+  const unlimited = withoutLimits(unbounded);
   const until = firstOpenTime(unlimited, now);
   if (until === undefined || until === now) return {};
   const allSlots = withDroppedSlots(unlimited);
-  const nearest = [latestAtOrBefore(allSlots, now), firstAfter(allSlots, now)];
-  const dropsSlot = nearest.some((slot) => slot && slot < until && firstOpenTime(unlimited, slot) === until);
-  return { isExcluded: true, ...(dropsSlot && { freeze: { state: 'frozen', until } }) };
+  const nearestSlots = [latestAtOrBefore(allSlots, now), firstAfter(allSlots, now)];
+  const isInThisExclusion = (slot: Instant | undefined): boolean =>
+    slot !== undefined && slot < until && firstOpenTime(unlimited, slot) === until;
+  if (!nearestSlots.some(isInThisExclusion)) return { isExcluded: true };
+  return { isExcluded: true, freeze: { state: 'frozen', until } };
 }
 
 /** Whether the last run of an ended schedule has failed, so that no later run can resolve the failure. */

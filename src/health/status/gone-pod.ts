@@ -54,8 +54,11 @@ const REPLACED =
   'concurrencyPolicy: Replace deletes a run that lasts until the next slot; to let it finish, set Forbid';
 
 /** An exit with a reason or a message, or the stop of the pod by Kubernetes. */
-const ERROR = /exited with \d+( \(|[^;:]*: )|the pod was stopped|\b(Evicted|Preempting): /;
-/** A pod that cannot start does not fail its Job, so such a problem had passed. Only these parts of a cause count. */
+const NAMES_ERROR = /exited with \d+( \(|[^;:]*: )|the pod was stopped|\b(Evicted|Preempting): /;
+/**
+ * The parts of a cause that happened after the pod started. Only these are kept beside the note. A pod that cannot
+ * start does not fail its Job, so an earlier problem such as a failed image pull had passed.
+ */
 const AFTER_START =
   /container \S+ exited with \d+|(a deleted pod reported )?NodeNotReady[^;]*|(Container|Pod) [^;]* FailJob rule/g;
 /** The default cause that the run history records for a deleted run. */
@@ -68,12 +71,15 @@ function jobSetting({ series, run }: Failure, name: string): Json | undefined {
   return valueAt(series.object.spec, ['jobTemplate', 'spec', name]);
 }
 
-/** If ticks saw the Job run and nothing shows that it failed, only a short time to live can have hidden its end. */
+/** Whether the Job's `ttlSecondsAfterFinished` can have deleted it by now. */
 function hasExpired({ series, run, reason, context }: Failure, ttl: number): boolean {
   if (run.finishedAt !== undefined) return run.finishedAt + ttl <= context.now;
   const wasSeen = context.recordsOf(series.name).some((one) => one.slot === run.slot && one.startedAt);
-  if (wasSeen && reason === undefined && ttl > context.tolerance) return false;
-  return (startOfRun(run) ?? 0) + ttl <= context.now;
+  // Ticks that saw the Job run would also have seen it fail, unless its time to live is short.
+  const wasDeletedUnfinished = wasSeen && reason === undefined && ttl > context.tolerance;
+  if (wasDeletedUnfinished) return false;
+  const startedAt = startOfRun(run) ?? 0;
+  return startedAt + ttl <= context.now;
 }
 
 /** The settings that have deleted the Job by now. A Job that is still listed may be terminating. */
@@ -87,21 +93,22 @@ function jobDeleters(failure: Failure): readonly Deleter[] {
 }
 
 /** Names the settings that delete the pod first. */
-function bySettings(failure: Failure): string | undefined {
+function deletingSettingsText(failure: Failure): string | undefined {
   const { series, reason } = failure;
   const ofJob = jobDeleters(failure);
   const mayHaveRestarted = reason === undefined ? ofJob.length > 0 : reason === 'BackoffLimitExceeded';
   const deletesPod = mayHaveRestarted && restartsInPlace(series.object);
   const all = deletesPod ? [ON_FAILURE, ...ofJob] : ofJob;
-  const first = all.filter(({ seconds }) => all.every((other) => seconds <= other.seconds));
-  if (first.length === 0) return undefined;
-  const settings = first.map(({ setting }) => setting).join(' and ');
-  const fixes = first.map(({ fix }) => fix).join(' and ');
-  return `${settings} ${first.length > 1 ? 'delete' : 'deletes'} failed pods with their logs; to keep them, ${fixes}`;
+  const earliest = all.filter(({ seconds }) => all.every((other) => seconds <= other.seconds));
+  if (earliest.length === 0) return undefined;
+  const settings = earliest.map(({ setting }) => setting).join(' and ');
+  const fixes = earliest.map(({ fix }) => fix).join(' and ');
+  return `${settings} ${earliest.length > 1 ? 'delete' : 'deletes'} failed pods with their logs; to keep them, ${fixes}`;
 }
 
+/** Whether `concurrencyPolicy: Replace` has deleted the unfinished Job for a later slot. */
 function wasReplaced({ series, run, reason }: Failure): boolean {
-  const hasSuccessor = (series.handled ?? 0) > (run.slot ?? Infinity);
+  const hasSuccessor = series.handled !== undefined && run.slot !== undefined && series.handled > run.slot;
   const isUnfinished = run.object.kind !== 'Job' && reason === undefined && run.finishedAt === undefined;
   return series.replaces === true && hasSuccessor && isUnfinished;
 }
@@ -112,7 +119,10 @@ function retryAdvice(failure: Failure): string | undefined {
   return allowsNoRetry ? 'to retry such a pod, raise backoffLimit from 0' : undefined;
 }
 
-/** Only a list from the cluster shows that a run has no failed pod. */
+/**
+ * Whether a failed Job has no pod left, other than successful ones. Only a list from the cluster shows that, because
+ * files may simply leave out the pods.
+ */
 function hasLostPod({ series, run, reason, context }: Failure): boolean {
   if (run.recorded?.isGone || context.isExcerpt || reason === undefined) return false;
   const pods = podsOfRun(series, run, context.evidence);
@@ -121,11 +131,15 @@ function hasLostPod({ series, run, reason, context }: Failure): boolean {
 
 function whyGone(failure: Failure, cause: string): string | undefined {
   if (wasReplaced(failure)) return REPLACED;
-  const settings = bySettings(failure);
+  const settings = deletingSettingsText(failure);
   if (settings !== undefined || !hasLostPod(failure)) return settings;
   // The pod may have been removed long after its own failure.
   if (namesExit(cause)) return `${REMOVED}; the chart's value health.podLogs keeps the end of a log`;
   return `${REMOVED}; ${retryAdvice(failure) ?? CHECK_NODES}`;
+}
+
+function hasNote(cause: string): boolean {
+  return withoutNote(cause) !== cause;
 }
 
 function joined(...parts: readonly (string | undefined)[]): string {
@@ -133,7 +147,7 @@ function joined(...parts: readonly (string | undefined)[]): string {
 }
 
 /** The deadline includes the time in which the pod could not start. More time does not help such a pod. */
-function withDeadline(found: CauseAndLogs, failure: Failure): CauseAndLogs {
+function withDeadlineNote(found: CauseAndLogs, failure: Failure): CauseAndLogs {
   const deadline = jobSetting(failure, 'activeDeadlineSeconds');
   if (typeof deadline !== 'number' || found.logs !== undefined) return found;
   const note = `${DEADLINE_NOTE}${deadline}, and deletes the pod with its log`;
@@ -143,17 +157,18 @@ function withDeadline(found: CauseAndLogs, failure: Failure): CauseAndLogs {
 
 /** Whether the cause has an error, or a log that can still be read. */
 function isExplained({ cause = '', logs, logTail }: CauseAndLogs, failure: Failure): boolean {
-  if (ERROR.test(cause) || logTail?.lines.length) return true;
+  if (NAMES_ERROR.test(cause) || logTail?.lines.length) return true;
   // Without a sign that the Job has failed, its pod may never have started.
   const isBare = ONLY_DELETED.test(cause) || namesOnlyLimits(cause) || namesExit(cause);
   if (failure.reason === undefined && !isBare) return true;
-  // A tick can still see the pod of a Job that is being deleted.
-  return logs !== undefined && !failure.run.terminating && !jobDeleters(failure).includes(NO_HISTORY);
+  // A tick can still see the pod of a Job that is being deleted, but its log will be gone when the user looks.
+  if (logs === undefined || failure.run.terminating) return false;
+  return !jobDeleters(failure).includes(NO_HISTORY);
 }
 
-function ofCronJob(found: CauseAndLogs, failure: Failure): CauseAndLogs {
+function withCronJobNote(found: CauseAndLogs, failure: Failure): CauseAndLogs {
   const { cause = '', logTail } = found;
-  if (failure.reason === 'DeadlineExceeded') return withDeadline(found, failure);
+  if (failure.reason === 'DeadlineExceeded') return withDeadlineNote(found, failure);
   const retry = DISRUPTION.test(cause) ? retryAdvice(failure) : undefined;
   if (retry !== undefined && !cause.endsWith(retry))
     return { ...found, cause: joined(cause.replace(/\.$/, ''), retry) };
@@ -164,7 +179,7 @@ function ofCronJob(found: CauseAndLogs, failure: Failure): CauseAndLogs {
 }
 
 /** The settings of the Jobs that a driver or an operator creates are not known here. */
-function ofOtherKind(found: CauseAndLogs, failure: Failure): CauseAndLogs {
+function withOtherKindNote(found: CauseAndLogs, failure: Failure): CauseAndLogs {
   const isBare = failure.reason === 'BackoffLimitExceeded' && namesOnlyLimits(found.cause);
   if (!isBare || !hasLostPod(failure)) return found;
   return { ...found, cause: joined(found.cause, GONE_NOTE + REMOVED, CHECK_NODES) };
@@ -178,10 +193,10 @@ export function withGonePod(
   context: HealthContext,
 ): CauseAndLogs {
   const { cause = '' } = found;
-  if (withoutNote(cause) !== cause) return found;
+  if (hasNote(cause)) return found;
   const failure = { series, run, reason: jobReasonIn(cause), context };
   const hasTemplate = memberAt(series.object.spec, 'jobTemplate') !== undefined;
-  return hasTemplate ? ofCronJob(found, failure) : ofOtherKind(found, failure);
+  return hasTemplate ? withCronJobNote(found, failure) : withOtherKindNote(found, failure);
 }
 
 export function jobLogsCommand({ metadata }: KubeObject): string {
@@ -196,7 +211,7 @@ export function withUnreadPods(
   { evidence }: HealthContext,
 ): CauseAndLogs {
   const { cause = '', logs } = found;
-  if (run.object.kind !== 'Job' || logs !== undefined || withoutNote(cause) !== cause) return found;
+  if (run.object.kind !== 'Job' || logs !== undefined || hasNote(cause)) return found;
   if (podsOfRun(series, run, evidence) !== undefined) return found;
   return {
     ...found,

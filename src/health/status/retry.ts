@@ -14,6 +14,7 @@ const RESTART_POLICY = ['jobTemplate', 'spec', 'template', 'spec', 'restartPolic
 /** Most Jobs end sooner, so their pods are not read. */
 const MIN_AGE_SECONDS = 60;
 
+/** Whether a failed container is restarted in its pod, instead of getting a new pod. */
 export function restartsInPlace(schedule: KubeObject): boolean {
   return valueAt(schedule.spec, RESTART_POLICY) === 'OnFailure';
 }
@@ -25,8 +26,9 @@ function podsWithAttempts(
   { now, evidence }: HealthContext,
 ): readonly KubeObject[] {
   const hasFailedPod = Boolean(memberAt(run.object.status, 'failed'));
-  const mayHaveRestarted =
-    restartsInPlace(series.object) && now - (startOfWork(run) ?? now) >= MIN_AGE_SECONDS;
+  const startedAt = startOfWork(run);
+  const isOldEnough = startedAt !== undefined && now - startedAt >= MIN_AGE_SECONDS;
+  const mayHaveRestarted = restartsInPlace(series.object) && isOldEnough;
   if (!hasFailedPod && !mayHaveRestarted) return [];
   const pods = podsOfRun(series, run, evidence) ?? [];
   const ended = pods.filter((pod) => !isLivePod(pod));

@@ -1,11 +1,14 @@
-/** Groups a schedule's consecutive failed, lost and stuck slots into incidents. */
+/**
+ * Groups a schedule's slots into incidents. An incident is all failed, lost and stuck slots between two normal
+ * successes.
+ */
 
 import type { Instant } from '#core/time/instant.ts';
 import type { SlotRecord } from '#health/history/records.ts';
 import { reasonOf, wasStuck } from '#health/history/stored-causes.ts';
 import { splitLogs } from '#kubernetes/pods/pod-cause.ts';
 
-/** `stuck` counts the runs that succeeded long after their following slot, because they were stuck. */
+/** The numbers of failed runs, of lost slots, and of runs that were stuck and succeeded long after their next slot. */
 export type Harm = Readonly<Record<'failed' | 'lost' | 'stuck', number>>;
 
 export interface Incident extends Harm {
@@ -17,7 +20,10 @@ export interface Incident extends Harm {
   readonly cause: string | undefined;
 }
 
-/** Whether the slot was missed, or skipped behind a predecessor without a success or a stuck member of its group. */
+/**
+ * Whether a fault has cost the slot its run. A missed slot is always lost. A skipped one is lost only if its
+ * predecessor had not succeeded, or a stuck member held its concurrency group.
+ */
 export function isLost(record: SlotRecord): boolean {
   if (record.outcome !== 'skipped') return record.outcome === 'missed';
   const reason = reasonOf(record);
@@ -57,10 +63,9 @@ function incidentOf(records: readonly SlotRecord[], recoveredAt: Instant | undef
   if (oldest === undefined || newest === undefined) return [];
   const cause = records.findLast((one) => one.cause)?.cause;
   const harm = totalHarm(records.map(harmOf));
-  // The pod that a logs command names is gone within days.
-  return [
-    { ...harm, first: oldest.slot, last: newest.last, recoveredAt, cause: cause && splitLogs(cause).text },
-  ];
+  // A cause can end with a `kubectl logs` command. It is dropped, because its pod is gone within days.
+  const causeText = cause && splitLogs(cause).text;
+  return [{ ...harm, first: oldest.slot, last: newest.last, recoveredAt, cause: causeText }];
 }
 
 /** @param records the scheduled slots of one series, oldest first */

@@ -1,3 +1,5 @@
+/** Defines the week of the summary, and cuts records of the run history to a period. */
+
 import type { Period } from '#core/model/period.ts';
 import { countBetween, firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
@@ -11,13 +13,33 @@ export function weekBefore(now: Instant): Period {
   return { from: instant(to - 7 * DAY), to: instant(to) };
 }
 
+/** Counts the slots from `from` up to, but not including, `to`. It stops counting at `limit`. */
 export function slotsIn(timing: Timing, from: number, to: number, limit?: number): number {
   return countBetween(withoutLowerBound(timing), instant(from - 1), instant(to - 1), limit);
 }
 
+type Slots = Pick<SlotRecord, 'slot' | 'last' | 'count'>;
+
+/** The slots of the timing from `start` up to, but not including, `end`. */
+function exactSlots(timing: Timing, start: number, end: number): Slots {
+  const unbounded = withoutLowerBound(timing);
+  return {
+    slot: firstAfter(unbounded, instant(start - 1)) ?? instant(start),
+    last: latestAtOrBefore(unbounded, instant(end - 1)) ?? instant(end - 1),
+    count: slotsIn(unbounded, start, end),
+  };
+}
+
+/** Estimates the record's slots from `start` up to `end`, as if they were evenly spaced. */
+function estimatedSlots({ slot, last, count }: SlotRecord, start: number, end: number): Slots {
+  const countBefore = (time: number): number => Math.ceil(((time - slot) * (count - 1)) / (last - slot));
+  const countBeforeEnd = Math.min(count, countBefore(end));
+  return { slot: instant(start), last: instant(end - 1), count: countBeforeEnd - countBefore(start) };
+}
+
 /**
- * Cuts a record to its slots in a period, because slots without a run share a record across days. If an edit has moved
- * them since, they count as evenly spaced.
+ * Returns the part of a record that is in a period, or nothing. One record can stand for `count` slots from `slot` to
+ * `last`, such as ten days of a suspension, of which only three are in the week.
  */
 export function partWithin(record: SlotRecord, { from, to }: Period, timing?: Timing): readonly SlotRecord[] {
   const { slot, last, count } = record;
@@ -25,13 +47,8 @@ export function partWithin(record: SlotRecord, { from, to }: Period, timing?: Ti
   if (slot >= from && last < to) return [record];
   const start = Math.max(slot, from);
   const end = Math.min(last + 1, to);
-  const slotsBefore = (time: number): number => Math.ceil(((time - slot) * (count - 1)) / (last - slot));
-  const exact = timing && slotsIn(timing, slot, last + 1) === count ? withoutLowerBound(timing) : undefined;
-  const part = {
-    ...record,
-    slot: (exact && firstAfter(exact, instant(start - 1))) ?? instant(start),
-    last: (exact && latestAtOrBefore(exact, instant(end - 1))) ?? instant(end - 1),
-    count: exact ? slotsIn(exact, start, end) : Math.min(count, slotsBefore(end)) - slotsBefore(start),
-  };
-  return part.count > 0 ? [part] : [];
+  // After an edit of the schedule, its timing may no longer give the recorded slots.
+  const fitsTiming = timing !== undefined && slotsIn(timing, slot, last + 1) === count;
+  const slots = fitsTiming ? exactSlots(timing, start, end) : estimatedSlots(record, start, end);
+  return slots.count > 0 ? [{ ...record, ...slots }] : [];
 }

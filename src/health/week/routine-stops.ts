@@ -1,4 +1,7 @@
-/** Excludes the slots in a cluster's routine stops from a schedule's problems. */
+/**
+ * Keeps routine stops out of a schedule's problems. If a cluster sleeps from 20:00 to 06:00 every night, the slots
+ * that an hourly job misses then count as skipped, and not as lost.
+ */
 
 import { type Period, sharedSeconds } from '#core/model/period.ts';
 import { firstAfter } from '#core/slot/search.ts';
@@ -12,14 +15,15 @@ import { partWithin } from './period.ts';
 /** Nodes leave and return some minutes apart from the last and the first tick. */
 const MARGIN_SECONDS = 900;
 
-/** Whether the stop explains the outcome. A run that found no node fails only by its deadline. */
-function isExplained(record: SlotRecord): boolean {
+/** Whether a stop can be the reason for the outcome. A run that found no node fails only by its deadline. */
+function canStopExplain(record: SlotRecord): boolean {
   const { outcome } = record;
   if (outcome === 'failed') return reasonOf(record) === 'deadlineExceeded';
   return outcome !== 'succeeded' && outcome !== 'running';
 }
 
-function splitAt(record: SlotRecord, stop: Period, timing: Timing | undefined): readonly SlotRecord[] {
+/** Splits a record into its slots before, in and after the stop, and marks those in it as skipped. */
+function splitAtStop(record: SlotRecord, stop: Period, timing: Timing | undefined): readonly SlotRecord[] {
   const from = instant(stop.from - MARGIN_SECONDS);
   const to = instant(stop.to + MARGIN_SECONDS);
   const inside = partWithin(record, { from, to }, timing);
@@ -32,13 +36,19 @@ function splitAt(record: SlotRecord, stop: Period, timing: Timing | undefined): 
 }
 
 /** A run that has waited through a stop counts as stuck only if it was too late even without that time. */
-function withoutWait(record: SlotRecord, stops: readonly Period[], timing: Timing | undefined): SlotRecord {
+function withoutStoppedTime(
+  record: SlotRecord,
+  stops: readonly Period[],
+  timing: Timing | undefined,
+): SlotRecord {
   const { slot, startedAt = slot, seconds = 0 } = record;
   const run = { from: startedAt, to: instant(startedAt + seconds) };
   const waited = stops.reduce((sum, stop) => sum + sharedSeconds(run, stop), 0);
   const next = (after: Instant): Instant | undefined =>
     timing && firstAfter(withoutLowerBound(timing), after);
-  return isFarOverdue(slot, seconds - waited, next) ? record : { ...record, cause: undefined };
+  const isStillStuck = isFarOverdue(slot, seconds - waited, next);
+  // Only its cause marks a successful run as stuck.
+  return isStillStuck ? record : { ...record, cause: undefined };
 }
 
 /** Counts the slots that were lost in a routine stop as skipped. */
@@ -48,10 +58,10 @@ export function withRoutineStops(
   timing: Timing | undefined,
 ): readonly SlotRecord[] {
   if (stops.length === 0 || record.isManual) return [record];
-  if (record.outcome === 'succeeded' && wasStuck(record)) return [withoutWait(record, stops, timing)];
-  if (!isExplained(record)) return [record];
+  if (record.outcome === 'succeeded' && wasStuck(record)) return [withoutStoppedTime(record, stops, timing)];
+  if (!canStopExplain(record)) return [record];
   return stops.reduce<readonly SlotRecord[]>(
-    (parts, stop) => parts.flatMap((part) => splitAt(part, stop, timing)),
+    (parts, stop) => parts.flatMap((part) => splitAtStop(part, stop, timing)),
     [record],
   );
 }

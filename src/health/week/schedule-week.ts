@@ -17,6 +17,8 @@ export const PAUSES = ['suspended', 'frozen', 'ended'] as const;
 /**
  * How much of the week is known.
  * - `partial`: the history begins too late, or lacks the outcome of some slots.
+ * - `stale`: ticks have stopped adding slots to the history.
+ * - `missing`: the schedule cannot be read, or has no history although it should have one.
  * - `unrecorded`: the schedule's operator records no outcomes, so no history can exist.
  */
 export type Coverage = 'whole' | 'partial' | 'stale' | 'missing' | 'unrecorded';
@@ -35,14 +37,18 @@ export interface ScheduleWeek extends Tally {
   readonly tests: { readonly newest: Verification | undefined; readonly failed: number } | undefined;
 }
 
-function coverageOf(row: ScheduleHealth, { counts, recordedSince }: Tally, isNew: boolean): Coverage {
+function coverageOf(
+  row: ScheduleHealth,
+  { counts, recordedSince }: Tally,
+  isCreatedAfterWeek: boolean,
+): Coverage {
   if (row.reason === 'NotRecorded') return 'unrecorded';
   if (row.reason === 'Unreadable') return 'missing';
   if (row.historyStaleSince !== undefined) return 'stale';
   if (row.history !== undefined)
     return recordedSince !== undefined || counts.unknown > 0 ? 'partial' : 'whole';
   // Ticks keep no history of a schedule that has no slots.
-  return isNew || row.next === undefined ? 'whole' : 'missing';
+  return isCreatedAfterWeek || row.next === undefined ? 'whole' : 'missing';
 }
 
 function testsOf({ verification, history }: ScheduleHealth, { from, to }: Period): ScheduleWeek['tests'] {
@@ -52,7 +58,10 @@ function testsOf({ verification, history }: ScheduleHealth, { from, to }: Period
   return { newest: verification, failed: failures.reduce((sum, { count }) => sum + count, 0) };
 }
 
-/** The failure of an ended schedule counts only in its own week. */
+/**
+ * If the last run of an ended schedule has failed, no later run can resolve that. It counts among the failures of its
+ * own week, and is no open problem in the weeks after it.
+ */
 function needsAttention({ state, reason, freeze, isLongUnknown }: ScheduleHealth): boolean {
   if (isFinalFailure(reason, freeze)) return false;
   return isUnhealthy(state) || isLongUnknown === true;
@@ -75,6 +84,7 @@ export function scheduleWeek(
   }));
   const created = createdAt(object);
   const tally = tallyWeek(allSeries, week, created, stops);
+  const isCreatedAfterWeek = created !== undefined && created >= week.to;
   const hasBackups = entry?.decision !== undefined && entry.schedule.restoreEvidence !== undefined;
   return {
     ...tally,
@@ -84,7 +94,7 @@ export function scheduleWeek(
     problem: needsAttention(row) ? { message, cause, logs } : undefined,
     isMuted: isMuted(object.metadata, now),
     pause: row.reason === 'Suspended' ? 'suspended' : row.freeze?.state,
-    coverage: coverageOf(row, tally, (created ?? 0) >= week.to),
+    coverage: coverageOf(row, tally, isCreatedAfterWeek),
     tests: hasBackups ? testsOf(row, week) : undefined,
   };
 }

@@ -13,8 +13,8 @@ import { withRoutineStops } from './routine-stops.ts';
 const MAX_CAUSES = 3;
 
 /**
- * `lost` is the missed slots, and those that were skipped behind a failed predecessor or a stuck member of a group. `stuck` is the runs
- * that succeeded far too late.
+ * The number of scheduled slots with each outcome. `lost` (see `isLost`) is a part of `missed` and `skipped`, and
+ * `stuck` is the part of `succeeded` that ended far too late. Manual runs count only in `manual` and `manualFailed`.
  */
 export type WeekCounts = Record<SlotOutcome | 'lost' | 'stuck' | 'manual' | 'manualFailed', number>;
 
@@ -32,6 +32,7 @@ export interface Tally {
   readonly recordedSince: Instant | undefined;
 }
 
+/** The history of one series of runs, with the timing that gives its slots. */
 export interface TimedSeries extends SeriesHistory {
   /** Undefined if the schedule is invalid now. */
   readonly timing: Timing | undefined;
@@ -45,7 +46,7 @@ function isPlainSkip(record: SlotRecord): boolean {
 
 function distinctCauses(records: readonly SlotRecord[]): readonly string[] {
   const newestFirst = records.toSorted((a, b) => b.last - a.last);
-  // The pod that a logs command names is gone within days.
+  // A cause can end with a `kubectl logs` command. It is dropped, because its pod is gone within days.
   const causes = newestFirst.flatMap(({ cause }) => (cause ? splitLogs(cause).text : []));
   const groups = Map.groupBy(causes, normalizedCause);
   return [...groups.values()].flatMap(([newest]) => newest ?? []).slice(0, MAX_CAUSES);
@@ -63,7 +64,8 @@ function countRecords(records: readonly SlotRecord[]): WeekCounts {
   return counts;
 }
 
-function startsLate({ since, timing }: TimedSeries, { from, to }: Period): boolean {
+/** Whether the period has slots from before the history began. Without a timing, it is assumed to have some. */
+function lacksEarlySlots({ since, timing }: TimedSeries, { from, to }: Period): boolean {
   if (since <= from) return false;
   return timing === undefined || slotsIn(timing, from, Math.min(since, to), 1) > 0;
 }
@@ -90,8 +92,12 @@ export function tallyWeek(
   const bySeries = allSeries.map((series) => recordsIn(series, week, stops));
   const records = bySeries.flat();
   const scheduled = records.filter(isScheduled);
-  const lifetime = { ...week, from: later(week.from, createdAt && instant(createdAt + 1)) };
-  const late = allSeries.filter((series) => lifetime.from < week.to && startsLate(series, lifetime));
+  const sinceCreation = { ...week, from: later(week.from, createdAt && instant(createdAt + 1)) };
+  const existedInWeek = sinceCreation.from < week.to;
+  const lateSeries = existedInWeek
+    ? allSeries.filter((series) => lacksEarlySlots(series, sinceCreation))
+    : [];
+  const lateStarts = lateSeries.map(({ since }) => since);
   return {
     counts: countRecords(records),
     causes: {
@@ -100,6 +106,6 @@ export function tallyWeek(
       skipped: distinctCauses(scheduled.filter(isPlainSkip)),
     },
     incidents: bySeries.flatMap((ofSeries) => findIncidents(ofSeries.filter(isScheduled))),
-    recordedSince: late.length === 0 ? undefined : instant(Math.max(...late.map(({ since }) => since))),
+    recordedSince: lateStarts.length === 0 ? undefined : instant(Math.max(...lateStarts)),
   };
 }

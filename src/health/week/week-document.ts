@@ -1,3 +1,5 @@
+/** Converts the weekly summary to its JSON form. */
+
 import { toVerificationDocument, type VerificationDocument } from '#core/kind/restore-evidence.ts';
 import { maskText, newMask } from '#core/mask/mask.ts';
 import type { ObjectKey } from '#core/object/object.ts';

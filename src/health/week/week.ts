@@ -1,4 +1,4 @@
-/** Judges the week of the schedules that one sink gets. */
+/** Combines the weeks of the schedules that one sink gets into the verdict and the totals of its weekly summary. */
 
 import { isRoutine } from '#core/model/gap.ts';
 import { type Period, sharedSeconds } from '#core/model/period.ts';
@@ -10,12 +10,13 @@ import type { ScheduleWeek } from './schedule-week.ts';
 import { noCounts, type WeekCounts } from './tally.ts';
 
 /** Allows for an upgrade or a node drain. */
-const MAX_TICK_AGE = 15 * 60;
+const MAX_TICK_AGE_SECONDS = 15 * 60;
 
-/** The gaps in the ticks that reach into the week, oldest first. */
+/** The periods without a tick that reach into the week, oldest first. Each is in one of the two lists. */
 export interface WeekGaps {
-  /** The routine ones. */
+  /** The routine stops, such as the nights in which the cluster sleeps. */
   readonly stops: readonly Period[];
+  /** The unexpected gaps. Any of them makes the week incomplete. */
   readonly gaps: readonly Period[];
 }
 
@@ -29,7 +30,12 @@ export function gapsOfWeek(all: readonly Period[], now: Instant): WeekGaps {
 /** What is known about Minutehand itself. It names no schedule, so every sink gets it. */
 export interface Monitor extends WeekGaps {
   readonly now: Instant;
-  /** With shards, that of the one that is furthest behind. A state directory does not record it. */
+  /**
+   * The time of the last successful tick. With shards, it is that of the shard that is furthest behind.
+   * - `none`: the Lease of the ticks records no successful tick.
+   * - `unreadable`: the request for that Lease failed.
+   * - `unrecorded`: the objects come from a state directory, which has no such Lease.
+   */
   readonly lastTick: Instant | 'none' | 'unreadable' | 'unrecorded';
   /** The time of the first tick, if it is known. */
   readonly installedAt?: Instant | undefined;
@@ -46,9 +52,11 @@ export interface Week extends Period, Monitor {
 }
 
 export function hasProblem({ counts, problem, tests }: ScheduleWeek): boolean {
-  return problem !== undefined || hasHarm(counts) || (tests?.failed ?? 0) > 0;
+  const hasFailedTest = tests !== undefined && tests.failed > 0;
+  return problem !== undefined || hasHarm(counts) || hasFailedTest;
 }
 
+/** `unrecorded` counts as complete. Such a kind never records outcomes, so it would make every week incomplete. */
 export function isIncomplete({ coverage }: ScheduleWeek): boolean {
   return coverage !== 'whole' && coverage !== 'unrecorded';
 }
@@ -59,7 +67,9 @@ export function lateStartOf({ from, installedAt }: Week): Instant | undefined {
 }
 
 export function hasRecentTick({ now, lastTick }: Monitor): boolean {
-  return typeof lastTick === 'number' ? now - lastTick <= MAX_TICK_AGE : lastTick === 'unrecorded';
+  // A state directory never has this time, so its absence does not show that ticks have stopped.
+  if (lastTick === 'unrecorded') return true;
+  return typeof lastTick === 'number' && now - lastTick <= MAX_TICK_AGE_SECONDS;
 }
 
 /** Open problems come before those that have ended, and muted ones last. */

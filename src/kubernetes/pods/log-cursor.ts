@@ -1,9 +1,13 @@
-/** Splits the answers to repeated requests for one log into lines, and passes on each line once. */
+/**
+ * Splits the answers to repeated requests for one log into lines, and passes on each line once. A pass reads one
+ * answer, which arrives in pieces. Answers overlap, so the cursor remembers the last line, and the next pass skips up
+ * to it.
+ */
 
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 
-/** A longer line is broken, so that a log without line ends does not fill the memory. */
-const MAX_LINE = 256 * 1024;
+/** A longer line is split, so that a log without line ends does not fill the memory. */
+const MAX_LINE_LENGTH = 256 * 1024;
 /** Limits the memory if a server sends no timestamps. Beyond it, a line may be repeated. */
 const MAX_COUNTED_LINES = 10_000;
 /** With `timestamps=true`, the kubelet puts this before each line of the container, but not before its own errors. */
@@ -27,7 +31,7 @@ export interface LogRest {
 export interface LogPass {
   /** Returns the new lines that this piece completes, unmasked. */
   readonly push: (piece: string) => readonly string[];
-  /** It does not move the cursor, because a later answer may have the whole line. */
+  /** Returns the unfinished last line. It does not move the cursor, because a later answer may have the whole line. */
   readonly rest: () => LogRest | undefined;
 }
 
@@ -38,13 +42,15 @@ export interface LogCursor {
   readonly resumeAt: () => Instant | undefined;
 }
 
+/** How far the log has been passed on. */
 interface Position {
   /** The last line, with its timestamp. */
   raw?: string;
+  /** The time of the last line. */
   time?: bigint | undefined;
-  /** The times of stdout and stderr can be slightly out of order. */
+  /** The highest time so far. It can be after `time`, because stdout and stderr can be slightly out of order. */
   latest?: bigint;
-  /** How often each line with that time has appeared. A runtime may give one time to several lines. */
+  /** How often each line with the time `time` has appeared. A runtime may give one time to several lines. */
   readonly counts: Map<string, number>;
 }
 
@@ -70,35 +76,37 @@ function advance(position: Position, raw: string, time: bigint | undefined): voi
 }
 
 function startPass(position: Position): LogPass {
-  let repeats = position.counts.get(position.raw ?? '') ?? 0;
+  // If the last known line has appeared three times, this answer is new only after its third copy.
+  let copiesToSkip = position.counts.get(position.raw ?? '') ?? 0;
+  /** The text since the last line end. */
   let pending = '';
-  /** The time of the line whose start has been passed on. */
-  let broken: Pick<StampedLine, 'time'> | undefined;
+  /** Set within an overlong line. Only its start has a timestamp, so its later parts get this time. */
+  let splitLine: Pick<StampedLine, 'time'> | undefined;
 
   function parse(raw: string): StampedLine {
-    return broken === undefined ? parseLine(raw) : { time: broken.time, text: raw };
+    return splitLine === undefined ? parseLine(raw) : { time: splitLine.time, text: raw };
   }
 
   /** Skips up to the last known line. If the log was rotated since, a later time shows that it will not come. */
   function take(raw: string, isWhole: boolean): readonly string[] {
     const { time, text } = parse(raw);
-    broken = isWhole ? undefined : { time };
-    if (isLater(time, position)) repeats = 0;
-    if (repeats > 0) {
-      if (raw === position.raw) repeats--;
+    splitLine = isWhole ? undefined : { time };
+    if (isLater(time, position)) copiesToSkip = 0;
+    if (copiesToSkip > 0) {
+      if (raw === position.raw) copiesToSkip--;
       return [];
     }
     advance(position, raw, time);
     return [text];
   }
 
-  /** The breaks do not depend on the sizes of the pieces, so each answer has the same lines. */
+  /** Adds text to the pending line. An overlong one is split at fixed lengths, so each answer has the same lines. */
   function extend(text: string): readonly string[] {
     const lines: string[] = [];
     pending += text;
-    while (pending.length > MAX_LINE) {
-      lines.push(...take(pending.slice(0, MAX_LINE), false));
-      pending = pending.slice(MAX_LINE);
+    while (pending.length > MAX_LINE_LENGTH) {
+      lines.push(...take(pending.slice(0, MAX_LINE_LENGTH), false));
+      pending = pending.slice(MAX_LINE_LENGTH);
     }
     return lines;
   }
@@ -120,7 +128,7 @@ function startPass(position: Position): LogPass {
     if (pending === '') return undefined;
     const { time, text } = parse(pending);
     if (time === undefined && position.latest !== undefined) return { text, source: 'kubelet' };
-    const isKnown = repeats > 0 && !isLater(time, position);
+    const isKnown = copiesToSkip > 0 && !isLater(time, position);
     return isKnown ? undefined : { text, source: time === undefined ? 'unknown' : 'container' };
   }
 

@@ -7,7 +7,7 @@ function memoryLimitOf(holder: Json | undefined): string {
   return scalarTextAt(holder, 'resources', 'limits', 'memory');
 }
 
-/** The pod's spec also has a limit that a LimitRange has added. */
+/** Takes the pod, and not its template, because only the pod has a limit that a LimitRange has added. */
 export function memoryAdvice({ spec }: KubeObject, name: string): string | undefined {
   const containers = [...itemsAt(spec, 'containers'), ...itemsAt(spec, 'initContainers')];
   const container = containers.find((one) => textMember(one, 'name') === name);

@@ -28,6 +28,7 @@ export function attemptLogs({ metadata, spec, status }: KubeObject): readonly At
     const has = (state: string, member: string): boolean =>
       memberAt(memberAt(own, state), member) !== undefined;
     const isRunning = has('state', 'running');
+    // A waiting container, as in CrashLoopBackOff, has only the log of its previous attempt, if it had one.
     const isPrevious = !isRunning && !has('state', 'terminated');
     if (isPrevious && !has('lastState', 'terminated')) return [];
     const restarts = Number(memberAt(own, 'restartCount') ?? 0);
@@ -40,7 +41,7 @@ export function oldestFirst(objects: readonly KubeObject[]): readonly KubeObject
   return objects.toSorted((a, b) => compareText(age(a), age(b)));
 }
 
-function indexOf({ metadata }: KubeObject): string | undefined {
+function completionIndexOf({ metadata }: KubeObject): string | undefined {
   return metadata.annotations?.[COMPLETION_INDEX];
 }
 
@@ -50,9 +51,11 @@ function indexOf({ metadata }: KubeObject): string | undefined {
  */
 export function retriedPods(pods: readonly KubeObject[]): readonly KubeObject[] {
   const started = pods.filter((pod) => attemptLogs(pod).length > 0);
-  const latest = new Map(started.map((pod) => [indexOf(pod), pod]));
+  // In an Indexed Job, a retry has the index of the pod that it replaces. In other Jobs, all pods share one entry.
+  const latestByIndex = new Map(started.map((pod) => [completionIndexOf(pod), pod]));
   const createdAt = (pod: KubeObject | undefined): string => pod?.metadata.creationTimestamp ?? '';
   // Pods of the same second ran in parallel.
-  const isRetried = (pod: KubeObject): boolean => createdAt(latest.get(indexOf(pod))) > createdAt(pod);
+  const isRetried = (pod: KubeObject): boolean =>
+    createdAt(latestByIndex.get(completionIndexOf(pod))) > createdAt(pod);
   return started.filter((pod) => textMember(pod.status, 'phase') === 'Failed' && isRetried(pod));
 }

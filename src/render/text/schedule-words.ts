@@ -1,9 +1,14 @@
+/** Describes cron expressions in words, such as "At 03:00, every day", with the library cronstrue. */
+
 /** The words for each expression that `plainExpression` has returned. */
 export type ScheduleWords = ReadonlyMap<string | undefined, string>;
 
 export const NO_WORDS: ScheduleWords = new Map();
 
-/** The long form adds "every day" to a time of day, but also "every hour" to "Every 5 minutes". */
+/**
+ * Matches an expression with fixed times of day, such as `0 3,15 * * *`. Only these get cronstrue's verbose form,
+ * which adds "every day" to them, but would also add "every hour" to "Every 5 minutes".
+ */
 const TIME_OF_DAY = /^\d+ [\d,]+ /;
 
 /** Loads cronstrue only if there is something to describe. */

@@ -8,7 +8,7 @@ import { listed } from '#core/text/plural.ts';
 import { WEEK } from '#core/time/units.ts';
 import { shellKeepsArguments } from '#kubernetes/api/command-mistakes.ts';
 
-/** No history limit applies to a Job that its CronJob does not control. */
+/** A changed run gets a time to live, because no history limit deletes a Job that its CronJob does not control. */
 const TTL_SECONDS = WEEK;
 const CONTAINER_LISTS = ['initContainers', 'containers'];
 
@@ -47,8 +47,8 @@ function withContainer(pod: JsonObject, before: JsonObject, after: JsonObject): 
 }
 
 export function changeRun(job: KubeObject, change: RunChange): RunChangeResult {
-  const given = isObject(job.spec) ? job.spec : {};
-  const template = objectAt(given, 'template');
+  const jobSpec = isObject(job.spec) ? job.spec : {};
+  const template = objectAt(jobSpec, 'template');
   const pod = objectAt(template, 'spec');
   const container = chooseContainer(pod, change.container);
   if (typeof container === 'string') return { ok: false, problem: container };
@@ -57,8 +57,8 @@ export function changeRun(job: KubeObject, change: RunChange): RunChangeResult {
     return { ok: false, problem: `${what}: let the script read a variable, and set that with \`env\`` };
   }
   const spec = {
-    ...given,
-    ttlSecondsAfterFinished: given.ttlSecondsAfterFinished ?? TTL_SECONDS,
+    ...jobSpec,
+    ttlSecondsAfterFinished: jobSpec.ttlSecondsAfterFinished ?? TTL_SECONDS,
     template: { ...template, spec: withContainer(pod, container, changedContainer(container, change)) },
   };
   return { ok: true, run: markAsChanged({ ...job, spec }) };

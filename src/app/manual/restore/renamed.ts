@@ -1,4 +1,7 @@
-/** Detects a Plan whose application differs from that of its imported Backups. */
+/**
+ * Detects a Plan whose application differs from that of its imported Backups. For example, a rebuilt cluster calls the
+ * StatefulSet `db-postgresql`, and the Backups that were imported from the bucket are of `db`.
+ */
 
 import {
   isOfSameApplication,
@@ -31,8 +34,11 @@ export function importOfOtherApplication(
 /** Whether the user has accepted the present application's data, or has restored into it since the import. */
 export function isRestoredOrAccepted(plan: KubeObject, imported: ReadyBackup, input: VerdictInput): boolean {
   if (imported.takenAt <= acceptedUntil(plan, input)) return true;
-  const knownAt = Math.max(imported.takenAt, recoveredAt(imported) ?? 0);
+  const importedAt = recoveredAt(imported) ?? imported.takenAt;
+  const knownAt = Math.max(imported.takenAt, importedAt);
   const restores = restoreJobsInto(applicationIn(plan), imported, input.referents);
-  const since = restores.filter(({ startedAt, isOfOtherData }) => startedAt >= knownAt && !isOfOtherData);
-  return firstCompleteRestore(since, imported.contents?.databases) !== undefined;
+  const sinceImport = restores.filter(
+    ({ startedAt, isOfOtherData }) => startedAt >= knownAt && !isOfOtherData,
+  );
+  return firstCompleteRestore(sinceImport, imported.contents?.databases) !== undefined;
 }

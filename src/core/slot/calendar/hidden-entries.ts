@@ -1,4 +1,7 @@
-/** Finds an entry that a comment hides. YAML's `>` joins lines, so the first comment then runs to the end of the value. */
+/**
+ * Finds an entry of a calendar that a comment hides. YAML's `>` joins lines, so two lines become `2027-12-24 #
+ * Christmas Eve 2027-12-31 # New Year's Eve`, in which the second date is part of the first comment.
+ */
 
 import { splitWords } from '#core/slot/blanks.ts';
 import { type CalendarEntry, commentOf } from './entries.ts';
@@ -15,20 +18,29 @@ function lastEntry(words: readonly string[], isEntry: IsEntry): { text: string; 
   return starts.map((at) => ({ text: words.slice(at).join(' '), at })).find(({ text }) => isEntry(text));
 }
 
-/** @param isJoined the value is a single line, so YAML may have joined several */
-function hiddenIn(comment: string, isJoined: boolean, isEntry: IsEntry): string | undefined {
-  const [first = '', ...afterSemicolons] = comment.split(';');
-  // An entry directly after the `#` is turned off on purpose.
-  const isTurnedOff = isEntry(first.split(/\s#/)[0]?.trim() ?? '');
-  const separated = afterSemicolons.map((part) => part.split(/\s#/)[0]?.trim() ?? '').find(isEntry);
-  if (separated !== undefined && !isTurnedOff) return separated;
+function beforeNextComment(text: string): string {
+  return text.split(/\s#/)[0]?.trim() ?? '';
+}
 
+/** Finds the date in a comment such as `# Christmas Eve; 2027-12-31`, where `;` was meant to end the comment. */
+function entryAfterSemicolon(comment: string, isEntry: IsEntry): string | undefined {
+  const [first = '', ...afterSemicolons] = comment.split(';').map(beforeNextComment);
+  // An entry directly after the `#` is turned off on purpose.
+  return isEntry(first) ? undefined : afterSemicolons.find(isEntry);
+}
+
+/**
+ * Finds an entry at the end of a comment, or before a further `#`.
+ * @param isJoined the value is a single line, so YAML may have joined several
+ */
+function entryOfJoinedLine(comment: string, isJoined: boolean, isEntry: IsEntry): string | undefined {
   const pieces = comment.split(/\s#/).map(splitWords);
   // In a value of several lines, only an entry with a comment of its own is taken for a joined line.
   for (const words of isJoined ? pieces : pieces.slice(0, -1)) {
     const entry = lastEntry(words, isEntry);
-    const before = entry && words[entry.at - 1];
-    if (before !== undefined && !IN_SENTENCE.test(before) && !before.endsWith(';')) return entry?.text;
+    const wordBefore = entry && words[entry.at - 1];
+    if (wordBefore === undefined) continue;
+    if (!IN_SENTENCE.test(wordBefore) && !wordBefore.endsWith(';')) return entry?.text;
   }
   return undefined;
 }
@@ -38,7 +50,8 @@ export function hiddenEntries(value: string, isEntry: IsEntry): readonly Calenda
   const isJoined = !value.trim().includes('\n');
   return value.split('\n').flatMap((written, index) => {
     const comment = commentOf(written);
-    const text = comment === undefined ? undefined : hiddenIn(comment, isJoined, isEntry);
+    if (comment === undefined) return [];
+    const text = entryAfterSemicolon(comment, isEntry) ?? entryOfJoinedLine(comment, isJoined, isEntry);
     return text === undefined ? [] : { text, line: index + 1 };
   });
 }

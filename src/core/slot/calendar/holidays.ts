@@ -1,4 +1,7 @@
-/** Applies a calendar's holidays to the business days in its lines. */
+/**
+ * Applies a calendar's holidays to the business days (`B#n`) in its lines. A line is one cron expression of the
+ * calendar. If Monday 3 May is a holiday, `B#1` moves to Tuesday 4 May.
+ */
 
 import { memoized } from '#core/object/memoized.ts';
 import type { BusinessDay } from '#core/slot/business-day.ts';
@@ -6,13 +9,15 @@ import { countDays, DAY_MINUTES } from '#core/slot/local-time.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import type { Exclusion } from './minute-set.ts';
 
-type Counting = Pick<BusinessDay, 'holidaysIn' | 'keepsLostRun'>;
+/** The fields of a business day that say how holidays affect it. */
+type HolidayRules = Pick<BusinessDay, 'holidaysIn' | 'keepsLostRun'>;
 
 function coversDay({ from, end, pattern }: Exclusion, day: number): boolean {
   if (pattern !== undefined) return countDays(pattern, day, day + 1) > 0;
   return from <= day * DAY_MINUTES && day * DAY_MINUTES < end;
 }
 
+/** The holidays of a month as bits, day 1 at bit 0. `first` is the month's first day, counted from the epoch. */
 function holidayBits(holidays: readonly Exclusion[], first: number, length: number): number {
   let bits = 0;
   for (let date = 0; date < length; date++)
@@ -20,7 +25,7 @@ function holidayBits(holidays: readonly Exclusion[], first: number, length: numb
   return bits;
 }
 
-function countingAround(exclusions: readonly Exclusion[]): Counting {
+function holidayRulesOf(exclusions: readonly Exclusion[]): HolidayRules {
   const holidays = exclusions.filter(({ kind }) => kind === 'holiday');
   const months = new Map<number, number>();
   return {
@@ -29,39 +34,39 @@ function countingAround(exclusions: readonly Exclusion[]): Counting {
 }
 
 /** Schedules with the same annotation share one list of exclusions, and so the holidays of each month. */
-const countings = new WeakMap<readonly Exclusion[], Counting>();
+const rulesByExclusions = new WeakMap<readonly Exclusion[], HolidayRules>();
 
 function hasBusinessDay({ fields }: Timing): boolean {
   return fields.extended?.dates.some(({ kind }) => kind === 'business-day') === true;
 }
 
 /** Schedules share their compiled lines, so this returns a copy. */
-function withCounting(line: Timing, counting: Counting): Timing {
+function withHolidayRules(line: Timing, rules: HolidayRules): Timing {
   const { extended } = line.fields;
   if (extended === undefined || !hasBusinessDay(line)) return line;
-  const dates = extended.dates.map((day) => (day.kind === 'business-day' ? { ...day, ...counting } : day));
+  const dates = extended.dates.map((day) => (day.kind === 'business-day' ? { ...day, ...rules } : day));
   return { ...line, fields: { ...line.fields, extended: { ...extended, dates } } };
 }
 
 export function withHolidays(line: Timing, exclusions: readonly Exclusion[]): Timing {
   if (exclusions.length === 0 || !hasBusinessDay(line)) return line;
-  const counting = memoized(countings, exclusions, () => countingAround(exclusions));
-  return withCounting(line, counting);
+  const rules = memoized(rulesByExclusions, exclusions, () => holidayRulesOf(exclusions));
+  return withHolidayRules(line, rules);
 }
 
-function unexcluded(timing: Timing, counting: Counting): Timing {
+function withoutExclusions(timing: Timing, rules: HolidayRules): Timing {
   if (timing.calendar === undefined) return timing;
-  const lines = timing.calendar.lines.map((line) => withCounting(line, counting));
+  const lines = timing.calendar.lines.map((line) => withHolidayRules(line, rules));
   const patterns = lines.map(({ fields }) => fields);
   return { ...timing, calendar: { ...timing.calendar, lines, patterns, exclusions: [] } };
 }
 
 /** The timing's slots, and those that its exclusions drop. A run that holidays have moved stays moved. */
 export function withDroppedSlots(timing: Timing): Timing {
-  return unexcluded(timing, { keepsLostRun: true });
+  return withoutExclusions(timing, { keepsLostRun: true });
 }
 
 /** The timing as it would be without the annotation `except`. */
 export function withoutExcept(timing: Timing): Timing {
-  return unexcluded(timing, { holidaysIn: undefined });
+  return withoutExclusions(timing, { holidaysIn: undefined });
 }

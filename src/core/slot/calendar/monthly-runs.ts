@@ -1,4 +1,7 @@
-/** Follows the one run that `B#n` or `LW` has in each month, to find the months that lose or repeat it. */
+/**
+ * Follows the one run that `B#n` (a business day) or `LW` (the last weekday) has in each month, to find the months
+ * that lose or repeat it. Days and minutes are local, and are counted from the epoch.
+ */
 
 import type { ExtendedDay } from '#core/slot/extended-days.ts';
 import { DAY_MINUTES } from '#core/slot/local-time.ts';
@@ -18,7 +21,7 @@ const NEARBY_SECONDS = 2 * DAY;
 
 type MonthlyKind = Extract<ExtendedDay['kind'], 'business-day' | 'last-workday'>;
 
-/** One day element of one line, as a calendar of its own. */
+/** One `B#n` or `LW` of one line, as a calendar of its own. The line `0 6 B#1,B#3 * *` has two. */
 interface MonthlyRun {
   /** Equal in two calendars that have the same line. */
   readonly id: string;
@@ -46,6 +49,9 @@ function dateText(day: number): string {
   return formatInstant(instant(day * DAY)).slice(0, 10);
 }
 
+/**
+ * The days on which the run is expected, but has no slot. For example, `LW` loses its run if that day is a holiday.
+ */
 function lostDays({ timing }: MonthlyRun, now: Instant): readonly number[] {
   const { calendar } = timing;
   const isLimit = ({ kind }: Exclusion): boolean => kind === 'limit';
@@ -58,7 +64,7 @@ function lostDays({ timing }: MonthlyRun, now: Instant): readonly number[] {
     const from = firstDayOf(month) * DAY_MINUTES;
     const minute = nextInSet(expected, Math.max(from, nowMinute), firstDayOf(month + 1) * DAY_MINUTES);
     if (!Number.isFinite(minute)) continue;
-    // The real search also knows the clock changes.
+    // `minute` is local time, so the slot is searched near it. That search also knows the clock changes.
     const after = instant(minute * 60 - NEARBY_SECONDS);
     const upTo = instant(minute * 60 + NEARBY_SECONDS);
     if (countBetween(timing, after, upTo, 1) === 0) lost.push(Math.floor(minute / DAY_MINUTES));
@@ -83,11 +89,16 @@ export interface CrossedRun {
 function currentSlot({ timing }: MonthlyRun, now: Instant): { slot: Instant; day: number } | undefined {
   const dayOf = (at: Instant): number => Math.floor(localSeconds(timing, at) / DAY);
   const month = monthOfDay(dayOf(now));
+  // The search starts a day early, because the local month can begin before the one in UTC.
   let slot = firstAfter(timing, instant((firstDayOf(month) - 1) * DAY));
   while (slot !== undefined && monthOfDay(dayOf(slot)) < month) slot = firstAfter(timing, slot);
   return slot !== undefined && monthOfDay(dayOf(slot)) === month ? { slot, day: dayOf(slot) } : undefined;
 }
 
+/**
+ * Finds the runs that an edit moves across the present. If it is Tuesday noon, a run that moves from Monday to
+ * Wednesday is repeated, and one that moves from Wednesday to Monday is skipped.
+ */
 export function crossedRuns(old: Timing, fresh: Timing, now: Instant): readonly CrossedRun[] {
   const earlier = new Map(monthlyRuns(old, 'business-day').map((run) => [run.id, currentSlot(run, now)]));
   return monthlyRuns(fresh, 'business-day').flatMap((run): readonly CrossedRun[] => {

@@ -1,9 +1,12 @@
-/** Cuts the sections of the weekly summary to the size of a chat message. */
+/**
+ * Cuts the sections of the weekly summary to the size of a chat message. A section lists items of one kind, such as
+ * the schedules with problems.
+ */
 
 import { grouped } from '#core/text/plural.ts';
 import { sizeOf } from '#health/render/notify/chat.ts';
 
-/** The first part of a line is needed. Each further one is added if it fits. */
+/** The parts of a line: its head, its main cause, and further details. Only the head is required. */
 export type Line = readonly [string, ...string[]];
 
 export interface Section {
@@ -11,37 +14,48 @@ export interface Section {
   readonly label: string;
   /** Sections get their space in this order. The urgent ones leave up to half of it to those about backups. */
   readonly rank: 'urgent' | 'backups' | 'rest';
+  /** The number of items. */
   readonly count: number;
-  /** The items in each line. */
+  /** The most items that one line may have. */
   readonly perLine: number;
+  /** Renders the items from the index `start` up to, but not including, `end`. */
   readonly line: (start: number, end: number) => Line;
 }
 
 interface Fitted {
   readonly lines: readonly string[];
+  /** The number of items in the lines. */
   readonly shown: number;
   readonly bytes: number;
 }
 
+/** Joins as many parts of a line as fit. Returns undefined if the required ones do not. */
+function fitLine([head, cause = '', ...details]: Line, bytes: number, isFirst: boolean): string | undefined {
+  // A line with its main cause is worth more than two without, so only a section's first line may drop it.
+  const dropsCause = isFirst && sizeOf(head + cause) > bytes;
+  let text = dropsCause ? head : head + cause;
+  if (sizeOf(text) > bytes) return undefined;
+  for (const detail of details) if (sizeOf(text + detail) <= bytes) text += detail;
+  return text;
+}
+
+/** Adds lines while they fit. A line that is too long is tried with fewer items, and is then the last one. */
 function fitSection({ count, perLine, line }: Section, bytes: number): Fitted {
   const lines: string[] = [];
   let left = bytes;
   let shown = 0;
-  let width = perLine;
-  while (width > 0 && shown < count) {
-    const end = Math.min(count, shown + width);
-    // A line with its main cause is worth more than two without.
-    const [head, cause = '', ...further] = line(shown, end);
-    const start = shown === 0 && sizeOf(head + cause) > left ? head : head + cause;
-    if (sizeOf(start) > left) {
-      width -= 1;
+  let itemsInLine = perLine;
+  while (itemsInLine > 0 && shown < count) {
+    const end = Math.min(count, shown + itemsInLine);
+    const text = fitLine(line(shown, end), left, shown === 0);
+    if (text === undefined) {
+      itemsInLine -= 1;
       continue;
     }
-    const text = further.reduce((all, part) => (sizeOf(all + part) <= left ? all + part : all), start);
     lines.push(text);
     left -= sizeOf(text);
     shown = end;
-    if (width < perLine) break;
+    if (itemsInLine < perLine) break;
   }
   return { lines, shown, bytes: bytes - left };
 }
@@ -58,10 +72,11 @@ export function fitSections(sections: readonly Section[], bytes: number): readon
     }
     return used;
   };
-  const reserved = fitRank('backups', bytes / 2);
-  const urgent = fitRank('urgent', bytes - reserved);
-  const backups = fitRank('backups', bytes - urgent);
-  fitRank('rest', bytes - urgent - backups);
+  // The first pass only measures what the backups need of their half. They are fitted again into what is really left.
+  const reservedBytes = fitRank('backups', bytes / 2);
+  const urgentBytes = fitRank('urgent', bytes - reservedBytes);
+  const backupBytes = fitRank('backups', bytes - urgentBytes);
+  fitRank('rest', bytes - urgentBytes - backupBytes);
   const lines = sections.flatMap((section) => fitted.get(section)?.lines ?? []);
   const omitted = sections.flatMap((section) => {
     const count = section.count - (fitted.get(section)?.shown ?? 0);
@@ -71,7 +86,7 @@ export function fitSections(sections: readonly Section[], bytes: number): readon
 }
 
 /** A section with one line for each item. */
-export function linesOf<T extends object>(
+export function linePerItem<T extends object>(
   label: string,
   rank: Section['rank'],
   items: readonly T[],

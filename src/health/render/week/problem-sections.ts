@@ -10,8 +10,17 @@ import { groupIncidents, type Outage, type ScheduleIncident } from '#health/week
 import type { ScheduleWeek } from '#health/week/schedule-week.ts';
 import type { Week } from '#health/week/week.ts';
 import { escapeText } from '#render/text/escape-text.ts';
-import { type Line, linesOf, type Section } from './fit-sections.ts';
-import { briefCause, clockOf, dayOf, details, firstFew, harmFacts, minuteOf, nameOf } from './words.ts';
+import { type Line, linePerItem, type Section } from './fit-sections.ts';
+import {
+  briefCause,
+  clockOf,
+  dayAndClockOf,
+  dayOf,
+  detailLines,
+  firstFew,
+  harmFacts,
+  nameOf,
+} from './words.ts';
 
 const OUTAGE_NAMES = 3;
 const ENDED_NAMES = 5;
@@ -27,36 +36,37 @@ function bySchedule(incidents: readonly ScheduleIncident[]): readonly Affected[]
   return [...groups].map(([schedule, incidents]) => ({ schedule, incidents }));
 }
 
-function openLine(schedule: ScheduleWeek, quote: Quote): Line {
+function openProblemLine(schedule: ScheduleWeek, quote: Quote): Line {
   const { health, problem, counts, causes } = schedule;
   const facts = [`${health} now`, ...harmFacts(counts), `${grouped(counts.succeeded)} succeeded`];
   const current = [problem?.message, briefCause(problem?.cause)].filter(Boolean).join(': ');
-  const isKnown = (cause: string): boolean => problem?.cause !== undefined && cause.includes(problem.cause);
-  const earlier = (all: readonly string[]): readonly (string | undefined)[] =>
-    all.filter((cause) => !isKnown(cause)).map(briefCause);
+  const isCurrentCause = (cause: string): boolean =>
+    problem?.cause !== undefined && cause.includes(problem.cause);
+  const earlierCauses = (all: readonly string[]): readonly (string | undefined)[] =>
+    all.filter((cause) => !isCurrentCause(cause)).map(briefCause);
   return [
     `${nameOf(schedule, quote)}: ${facts.join(', ')}`,
-    ...details('Now', [current], quote),
+    ...detailLines('Now', [current], quote),
     ...(problem?.logs ? [`\n    Log: ${quote(escapeText(problem.logs))}`] : []),
-    ...details('Cause', earlier(causes.failed), quote),
-    ...details('Lost', earlier(causes.lost), quote),
+    ...detailLines('Cause', earlierCauses(causes.failed), quote),
+    ...detailLines('Lost', earlierCauses(causes.lost), quote),
   ];
 }
 
-function lostLine({ schedule, incidents }: Affected, quote: Quote): Line {
+function lostSlotsLine({ schedule, incidents }: Affected, quote: Quote): Line {
   const latest = incidents.findLast(hasLostSlots);
   const facts = harmFacts(totalHarm(incidents)).join(', ');
   const day = latest ? `, last on ${dayOf(latest.last)}` : '';
   return [
     `${nameOf(schedule, quote)}: ${facts}${day}`,
-    ...details('Cause', [briefCause(latest?.cause)], quote),
+    ...detailLines('Cause', [briefCause(latest?.cause)], quote),
   ];
 }
 
 function periodText({ from, to }: Outage): string {
   if (from === to) return `on ${dayOf(from)} at ${clockOf(from)}`;
   if (dayOf(from) === dayOf(to)) return `on ${dayOf(from)} from ${clockOf(from)} to ${clockOf(to)}`;
-  return `from ${minuteOf(from)} to ${minuteOf(to)}`;
+  return `from ${dayAndClockOf(from)} to ${dayAndClockOf(to)}`;
 }
 
 function outageLine(outage: Outage, quote: Quote): Line {
@@ -66,24 +76,24 @@ function outageLine(outage: Outage, quote: Quote): Line {
     ? `Nothing was watched for ${spanText(secondsOf(outage))}, ${period}`
     : `Outage ${period}`;
   if (incidents.length === 0) return [`${head}.`];
-  const records = bySchedule(incidents);
-  const names = records.slice(0, OUTAGE_NAMES).map(({ schedule }) => nameOf(schedule, quote));
+  const affected = bySchedule(incidents);
+  const names = affected.slice(0, OUTAGE_NAMES).map(({ schedule }) => nameOf(schedule, quote));
   return [
-    `${head}: ${harmFacts(totalHarm(incidents)).join(', ')} in ${plural(records.length, 'schedule')}`,
-    `\n    ${firstFew(names, OUTAGE_NAMES, records.length)}`,
-    ...details('Cause', isBareExit(cause) ? [] : [briefCause(cause)], quote),
+    `${head}: ${harmFacts(totalHarm(incidents)).join(', ')} in ${plural(affected.length, 'schedule')}`,
+    `\n    ${firstFew(names, OUTAGE_NAMES, affected.length)}`,
+    ...detailLines('Cause', isBareExit(cause) ? [] : [briefCause(cause)], quote),
   ];
 }
 
-/** One line, whatever the number of schedules. */
-function endedSection(records: readonly Affected[], quote: Quote): Section {
+/** Names the schedules whose failures have ended. It has one line, whatever their number. */
+function endedSection(affected: readonly Affected[], quote: Quote): Section {
   const line = (): Line => {
-    const names = records.slice(0, ENDED_NAMES).map(({ schedule, incidents }) => {
+    const names = affected.slice(0, ENDED_NAMES).map(({ schedule, incidents }) => {
       return `${nameOf(schedule, quote)} (${plural(totalHarm(incidents).failed, 'run')})`;
     });
-    return [`Failures that have ended: ${firstFew(names, ENDED_NAMES, records.length)}`];
+    return [`Failures that have ended: ${firstFew(names, ENDED_NAMES, affected.length)}`];
   };
-  const { length } = records;
+  const { length } = affected;
   return { label: 'with ended failures', rank: 'rest', count: length, perLine: length, line };
 }
 
@@ -93,16 +103,18 @@ export function problemSections({ schedules, gaps }: Week, quote: Quote): readon
   const ended = bySchedule(others).filter(({ schedule }) => schedule.problem === undefined);
   const hasLost = ({ incidents }: Affected): boolean => incidents.some(hasLostSlots);
   const ofGaps = outages.filter(({ isGap }) => isGap);
-  const ofJobs = outages.filter(({ isGap }) => !isGap);
+  const ofSurges = outages.filter(({ isGap }) => !isGap);
   return [
-    linesOf(ofGaps.length === 1 ? 'gap' : 'gaps', 'urgent', ofGaps, (outage) => outageLine(outage, quote)),
-    linesOf('with problems', 'urgent', open, (schedule) => openLine(schedule, quote)),
-    linesOf('with lost slots', 'urgent', ended.filter(hasLost), (record) => lostLine(record, quote)),
-    linesOf(ofJobs.length === 1 ? 'outage' : 'outages', 'rest', ofJobs, (outage) =>
+    linePerItem(ofGaps.length === 1 ? 'gap' : 'gaps', 'urgent', ofGaps, (outage) =>
+      outageLine(outage, quote),
+    ),
+    linePerItem('with problems', 'urgent', open, (schedule) => openProblemLine(schedule, quote)),
+    linePerItem('with lost slots', 'urgent', ended.filter(hasLost), (one) => lostSlotsLine(one, quote)),
+    linePerItem(ofSurges.length === 1 ? 'outage' : 'outages', 'rest', ofSurges, (outage) =>
       outageLine(outage, quote),
     ),
     endedSection(
-      ended.filter((record) => !hasLost(record)),
+      ended.filter((one) => !hasLost(one)),
       quote,
     ),
   ];

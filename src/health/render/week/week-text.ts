@@ -1,4 +1,6 @@
-/** Renders the weekly summary. */
+/**
+ * Renders the weekly summary: a headline with the verdict, opening lines with the totals, and as many sections as fit.
+ */
 
 import { secondsOf, totalSeconds } from '#core/model/period.ts';
 import { grouped, plural } from '#core/text/plural.ts';
@@ -11,14 +13,14 @@ import { inert, type Report } from '#health/render/notify/notification.ts';
 import { PAUSES, type ScheduleWeek } from '#health/week/schedule-week.ts';
 import { hasProblem, hasRecentTick, isIncomplete, lateStartOf, type Week } from '#health/week/week.ts';
 import { escapeText } from '#render/text/escape-text.ts';
-import { fitSections, type Line, linesOf, type Section } from './fit-sections.ts';
+import { fitSections, type Line, linePerItem, type Section } from './fit-sections.ts';
 import { problemSections } from './problem-sections.ts';
-import { counted, dayOf, details, firstFew, minuteOf, nameOf } from './words.ts';
+import { counted, dayAndClockOf, dayOf, detailLines, firstFew, nameOf } from './words.ts';
 
 /** The names in one line, such as that of the suspended schedules. */
 const MAX_NAMES = 10;
 const MAX_STOPS = 8;
-/** A footer that names every section is this much longer than that of an alert. */
+/** Kept free for the "Not shown" footer. If it names every section, it is this much longer than an alert's footer. */
 const FOOTER_BYTES = 150;
 
 function testLine(schedule: ScheduleWeek, quote: Quote): Line {
@@ -28,7 +30,7 @@ function testLine(schedule: ScheduleWeek, quote: Quote): Line {
   if (newest === undefined) return [name + failures];
   const backup = quote(inert(escapeText(newest.backup)));
   const result = `${newest.result.toLowerCase()} its restore test on ${dayOf(newest.completedAt)}`;
-  const causes = details('Cause', newest.result === 'Failed' ? [newest.message] : [], quote);
+  const causes = detailLines('Cause', newest.result === 'Failed' ? [newest.message] : [], quote);
   return [`${name}: ${backup} ${result}${failures}`, ...causes];
 }
 
@@ -40,7 +42,7 @@ function coverageText({ coverage, recordedSince, counts }: ScheduleWeek): string
 
 function skipLine(schedule: ScheduleWeek, quote: Quote): Line {
   const head = `${nameOf(schedule, quote)}: ${plural(schedule.counts.skipped, 'slot')} skipped`;
-  return [head, ...details('Cause', schedule.causes.skipped, quote)];
+  return [head, ...detailLines('Cause', schedule.causes.skipped, quote)];
 }
 
 /** Lists the names after a heading, several in a line. */
@@ -70,54 +72,57 @@ function isShortlyAfter(time: Instant | undefined, start: Instant | undefined): 
   return time !== undefined && start !== undefined && time - start <= HOUR;
 }
 
-/** Worst first. Passed restore tests come last among the backups, because they can fill a message. */
+function testResultOf({ tests }: ScheduleWeek): 'failed' | 'passed' | 'untested' {
+  if (tests?.failed || tests?.newest?.result === 'Failed') return 'failed';
+  return tests?.newest ? 'passed' : 'untested';
+}
+
+/** One list of names for each kind of pause: suspended, frozen and ended. */
+function pauseSections(
+  rank: Section['rank'],
+  schedules: readonly ScheduleWeek[],
+  quote: Quote,
+): readonly Section[] {
+  return PAUSES.map((pause) => {
+    const paused = schedules.filter((one) => one.pause === pause);
+    return nameList(pause, rank, paused, (one) => nameOf(one, quote));
+  });
+}
+
+/** Worst first. Passed restore tests come late among the backups, because they can fill a message. */
 function sectionsOf(week: Week, quote: Quote): readonly Section[] {
   const name = (schedule: ScheduleWeek): string => nameOf(schedule, quote);
   const { plans = [], jobs = [] } = Object.groupBy(week.schedules, ({ tests }) => (tests ? 'plans' : 'jobs'));
-  const {
-    failed = [],
-    passed = [],
-    untested = [],
-  } = Object.groupBy(plans, ({ tests }) => {
-    if (tests?.failed || tests?.newest?.result === 'Failed') return 'failed';
-    return tests?.newest ? 'passed' : 'untested';
-  });
-  const paused = (rank: Section['rank'], schedules: readonly ScheduleWeek[]): readonly Section[] =>
-    PAUSES.map((pause) =>
-      nameList(
-        pause,
-        rank,
-        schedules.filter((one) => one.pause === pause),
-        name,
-      ),
-    );
+  const { failed = [], passed = [], untested = [] } = Object.groupBy(plans, testResultOf);
   const skipping = week.schedules.filter(({ causes }) => causes.skipped.length > 0);
   const unrecorded = week.schedules.filter(({ coverage }) => coverage === 'unrecorded');
   return [
     ...problemSections(week, quote),
-    linesOf('with failed tests', 'backups', failed, (one) => testLine(one, quote)),
-    ...paused('backups', plans),
-    linesOf('tested', 'backups', passed, (one) => testLine(one, quote)),
+    linePerItem('with failed tests', 'backups', failed, (one) => testLine(one, quote)),
+    ...pauseSections('backups', plans, quote),
+    linePerItem('tested', 'backups', passed, (one) => testLine(one, quote)),
     nameList('without a restore test', 'backups', untested, name),
-    ...paused('rest', jobs),
+    ...pauseSections('rest', jobs, quote),
     nameList(
       'incomplete history',
       'rest',
       incompleteSchedules(week),
       (one) => `${name(one)} (${coverageText(one)})`,
     ),
-    linesOf('with skips', 'rest', skipping, (one) => skipLine(one, quote)),
+    linePerItem('with skips', 'rest', skipping, (one) => skipLine(one, quote)),
     nameList('outcomes not recorded', 'rest', unrecorded, name),
   ];
 }
 
 function totalsText({ schedules, counts }: Week): string {
   if (schedules.length === 0) return 'There are no schedules to report here.';
+  // Each lost slot is also counted as missed or skipped.
+  const harmlessSkips = counts.skipped + counts.missed - counts.lost;
   const parts = [
     plural(counts.succeeded, 'run succeeded', 'runs succeeded'),
     ...counted(counts.failed, 'failed', 'failed'),
     ...counted(counts.lost, 'slot lost', 'slots lost'),
-    ...counted(counts.skipped + counts.missed - counts.lost, 'slot skipped', 'slots skipped'),
+    ...counted(harmlessSkips, 'slot skipped', 'slots skipped'),
     ...counted(counts.running, 'still running', 'still running'),
     ...counted(counts.unknown, 'unknown', 'unknown'),
   ];
@@ -136,15 +141,16 @@ function tickText(week: Week): string {
 }
 
 function stopsText({ stops }: Week): string {
-  const texts = stops.map(
-    (stop) => `${minuteOf(stop.from).slice(5)} (${Math.round(secondsOf(stop) / HOUR)} h)`,
-  );
+  const texts = stops.map((stop) => {
+    const startWithoutYear = dayAndClockOf(stop.from).slice('YYYY-'.length);
+    return `${startWithoutYear} (${Math.round(secondsOf(stop) / HOUR)} h)`;
+  });
   return `Routine stops, whose slots count as skipped: ${firstFew(texts, MAX_STOPS)}.`;
 }
 
 function installationText(start: Instant, { to }: Week): string {
   const part = start < to ? 'did not watch the whole week' : 'watched none of this week';
-  return `Minutehand was installed on ${minuteOf(start)} UTC, so it ${part}.`;
+  return `Minutehand was installed on ${dayAndClockOf(start)} UTC, so it ${part}.`;
 }
 
 function openingLines(week: Week): readonly string[] {
@@ -179,8 +185,8 @@ function problemsText({ schedules }: Week): string {
 function incompleteText(week: Week): string {
   const seconds = totalSeconds(week.gaps);
   if (seconds > 0) return `nothing was watched for ${spanText(seconds)}`;
-  const isOnlyNew = hasRecentTick(week) && week.isReadInFull && incompleteSchedules(week).length === 0;
-  const start = isOnlyNew ? lateStartOf(week) : undefined;
+  const hasNoOtherReason = hasRecentTick(week) && week.isReadInFull && incompleteSchedules(week).length === 0;
+  const start = hasNoOtherReason ? lateStartOf(week) : undefined;
   return start === undefined ? 'the record is incomplete' : `watched only since ${dayOf(start)}`;
 }
 

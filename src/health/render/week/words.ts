@@ -17,17 +17,18 @@ export function clockOf(time: Instant): string {
   return formatInstant(time).slice(11, 16);
 }
 
-export function minuteOf(time: Instant): string {
+export function dayAndClockOf(time: Instant): string {
   return `${dayOf(time)} ${clockOf(time)}`;
 }
 
-/** Masking would mistake generated names for secrets. */
+/** Such as `CronJob shop/report`. It is not masked, because masking would mistake generated names for secrets. */
 export function nameOf({ key: { kind, namespace, name }, isMuted }: ScheduleWeek, quote: Quote): string {
   const text = quote(inert(escapeText(`${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`)));
   return isMuted ? `${text} (muted)` : text;
 }
 
-export function details(
+/** An indented line such as `Cause: ...` for each text that is set. Each begins with a line break. */
+export function detailLines(
   label: string,
   texts: readonly (string | undefined)[],
   quote: Quote,
@@ -35,10 +36,12 @@ export function details(
   return texts.flatMap((text) => (text ? `\n    ${label}: ${quote(inert(maskedText(text)))}` : []));
 }
 
+/** Drops the prefix `BackoffLimitExceeded`, which nearly every failure has. */
 export function briefCause(cause: string | undefined): string | undefined {
   return cause?.replace(USUAL_JOB_REASON, '');
 }
 
+/** Such as `['2 runs failed']`, or an empty list for a count of 0. */
 export function counted(count: number, one: string, many: string): readonly string[] {
   return count === 0 ? [] : [plural(count, one, many)];
 }

@@ -6,6 +6,7 @@ import type { Lookup } from './lookup.ts';
 interface Sides {
   readonly before: Lookup;
   readonly after: Lookup;
+  /** No installation of Minutehand was found in the repository. */
   readonly lacksInstallation: boolean;
 }
 
@@ -19,8 +20,11 @@ export function handoverChange(
   const entry = asDecidedEntry(after.sides.get(id)?.entry ?? before.sides.get(id)?.entry);
   if (fresh === undefined || entry === undefined) return undefined;
   const { kind } = entry;
-  if (old !== undefined && isHandedOver(kind, old))
-    return handoverOf(kind, fresh) === undefined ? { direction: 'back' } : undefined;
+  const wasHandedOver = old !== undefined && isHandedOver(kind, old);
+  if (wasHandedOver) {
+    const isHandedBack = handoverOf(kind, fresh) === undefined;
+    return isHandedBack ? { direction: 'back' } : undefined;
+  }
   if (!isHandedOver(kind, fresh)) return undefined;
   return { direction: 'over', ...(lacksInstallation && { lacksInstallation }) };
 }

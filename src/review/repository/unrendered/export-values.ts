@@ -1,4 +1,7 @@
-/** No build reads the values of an export. They take effect only through the files that a new export writes beside them. */
+/**
+ * Detects an edit of the `values.yaml` of an export, the directory that `minutehand install --export` writes. No build
+ * reads those values. They take effect only through the files that a new export generates beside them.
+ */
 
 import { posix } from 'node:path';
 import { shell } from '#core/text/shell-quote.ts';

@@ -1,4 +1,4 @@
-/** Finds the effect of a calendar's edit that the window does not reach, such as a holiday in December. */
+/** Finds the effect of a calendar's edit after the window that `diff` forecasts, such as a new holiday in December. */
 
 import { timingOf } from '#core/decide/entry-timing.ts';
 import { rangeEdges } from '#core/slot/calendar/range-edges.ts';
@@ -17,25 +17,35 @@ function activeTiming(side: DiffedSchedule | undefined): Timing | undefined {
   return side?.entry?.schedule.suspended ? undefined : timingOf(side?.entry?.decision);
 }
 
-/** Whether the slots in a span need no single checks. If `other` has more slots there, only a dense span is trusted. */
+/**
+ * Guesses from the counts alone that `other` has all slots of `own` in a span. Equal counts are trusted. A higher
+ * count of `other` is trusted only if `own` has too many slots there to check each.
+ */
 function seemsCovered(own: Timing, other: Timing, from: Instant, to: Instant): boolean {
   const ownCount = countBetween(own, from, to);
   const otherCount = countBetween(other, from, to);
   return ownCount === otherCount || (ownCount > FEW_SLOTS && ownCount < otherCount);
 }
 
-/** The first slot that `other` lacks. After the first day, it passes a day at once if no excluded range begins or ends there. */
+/**
+ * The first slot of `own` after `after` that `other` lacks. The first day is checked slot by slot. Later, the search
+ * skips up to a day at once if the counts agree, but stops an hour before each edge: a time at which an excluded range
+ * begins or ends. The hour allows for a clock change.
+ */
 export function firstOnlyIn(own: Timing, other: Timing, after: Instant): Instant | undefined {
   const edges = [...rangeEdges(own), ...rangeEdges(other)];
   const end = Math.min(Math.max(after, ...edges) + YEAR, after + MAX_REACH);
   let at = after;
   while (at < end) {
     const slot = firstAfter(own, at);
-    if (slot === undefined || firstAfter(other, instant(slot - 1)) !== slot) return slot;
+    if (slot === undefined) return undefined;
+    const isInOther = firstAfter(other, instant(slot - 1)) === slot;
+    if (!isInOther) return slot;
     const beforeEdges = edges.filter((edge) => edge + HOUR > slot).map((edge) => edge - HOUR);
-    const reach = instant(Math.min(slot + DAY, ...beforeEdges));
-    const canPass = slot > after + DAY && reach > slot && seemsCovered(own, other, slot, reach);
-    at = canPass ? reach : slot;
+    const skipTo = instant(Math.min(slot + DAY, ...beforeEdges));
+    const isAfterFirstDay = slot > after + DAY;
+    const canSkip = isAfterFirstDay && skipTo > slot && seemsCovered(own, other, slot, skipTo);
+    at = canSkip ? skipTo : slot;
   }
   return undefined;
 }
@@ -52,7 +62,7 @@ export function laterChange(
   if (old.calendar === undefined && fresh.calendar === undefined) return undefined;
   const removed = firstOnlyIn(old, fresh, until);
   const added = firstOnlyIn(fresh, old, until);
-  const isRemovedFirst = (removed ?? Infinity) < (added ?? Infinity);
+  const isRemovedFirst = removed !== undefined && (added === undefined || removed < added);
   const [slot, oppositeSlot] = isRemovedFirst ? [removed, added] : [added, removed];
   if (slot === undefined) return undefined;
   const from = instant(slot - 1);

@@ -1,4 +1,8 @@
-/** The next-slot record is not in Git, but it decides whether an edit of a calendar starts a run. */
+/**
+ * Carries the live next-slot record into the objects that `diff` compares. The record is the annotation in which ticks
+ * store the first slot that a schedule has yet to handle. It is not in Git, but it decides whether an edit of a
+ * calendar starts a run.
+ */
 
 import { CRON_ANNOTATION, EXCEPT_ANNOTATION, NEXT_SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { sameValue } from '#core/object/canonical.ts';
@@ -21,7 +25,11 @@ function calendarOf({ metadata: { annotations = {} }, spec }: KubeObject): Json 
   return parts.map((part) => part ?? null);
 }
 
-/** If a change edits a calendar, the live edit times no longer say when that happened. */
+/**
+ * A tick takes the time of a calendar's last edit from `managedFields`. If the change edits the calendar, the live
+ * times there are those of older edits, so they are removed. Entries of a subresource, such as the status, keep
+ * theirs.
+ */
 export function withoutOutdatedEditTimes(merged: KubeObject, live: KubeObject): KubeObject {
   const { metadata } = merged;
   if (metadata.annotations?.[NEXT_SLOT_ANNOTATION] === undefined || !metadata.managedFields) return merged;

@@ -1,4 +1,8 @@
-/** Finds the volumes that an edit removes from the values of an unrendered chart. */
+/**
+ * Finds the volumes that an edit removes from the values of an unrendered chart. A leaf is one scalar value, and its
+ * label is its dotted path, such as `primary.persistence.size`. A block is the map that describes one volume, such as
+ * `primary.persistence`.
+ */
 
 import { type JsonLeaf, leavesOf } from '#core/model/unresolved.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -73,7 +77,12 @@ export function lostStorage(old: Json, fresh: Json): readonly string[] {
   const after = volumesIn(fresh);
   const ownPartOf = (block: string): string => OWN_PART.exec(block)?.[0] ?? block;
   const added = [...after.created, ...after.mounted].filter((block) => !known.includes(block));
-  const moved = Map.groupBy(added, ownPartOf);
-  const lost = known.filter((block) => isLost(block, before, after));
-  return lost.filter((block) => moved.get(ownPartOf(block))?.pop() === undefined);
+  const addedByOwnPart = Map.groupBy(added, ownPartOf);
+  const lost: string[] = [];
+  for (const block of known.filter((one) => isLost(one, before, after))) {
+    // `persistence` may only have moved to `app.persistence`. Each added block accounts for one that is gone.
+    const movedTo = addedByOwnPart.get(ownPartOf(block))?.pop();
+    if (movedTo === undefined) lost.push(block);
+  }
+  return lost;
 }

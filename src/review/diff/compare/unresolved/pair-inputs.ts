@@ -1,3 +1,8 @@
+/**
+ * Pairs the unresolved inputs of the base with those of the head. An unresolved input is a manifest that `diff` could
+ * not evaluate, such as one with an unknown variable.
+ */
+
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { sameValue } from '#core/object/canonical.ts';
 
@@ -18,13 +23,14 @@ function isUntouched(old: Input, fresh: Input): boolean {
 }
 
 /**
- * Pairs the unresolved entries that share an ID. Every CronJob whose name is the same variable from a Secret has the same
- * one, so a new application would shift the others if they were paired by position.
+ * Pairs inputs that share an ID. For example, all CronJobs whose name is the same variable from a Secret have one ID.
+ * If they were paired by position, a new application would shift the others.
  */
 export function pairInputs(before: readonly Input[], after: readonly Input[]): readonly InputPair[] {
   if (before.length <= 1 && after.length <= 1) return [[before[0], after[0]]];
   const unpaired = [...before];
   const partners = new Map<number, Input | undefined>();
+  // The strictest test goes first, so that an edited input cannot take the partner of an untouched one.
   for (const isAlike of [isUntouched, hasSameOwners, hasSameContent])
     for (const [position, fresh] of after.entries()) {
       if (partners.has(position)) continue;
