@@ -28,7 +28,7 @@ export async function testChats(
 }
 
 export function testNotices(
-  { admitted, sinks }: ClusterTest,
+  { admitted, unstarted, sinks }: ClusterTest,
   { kubeconfig, context }: ClusterOptions,
 ): readonly Notice[] {
   const failed = sinks.filter(({ error }) => error !== null);
@@ -45,7 +45,7 @@ export function testNotices(
     names,
   });
   // The chart gives this name to the sink of --slack.
-  const hasSlackFailed = admitted && names.includes('default');
+  const hasSlackFailed = admitted && !unstarted && names.includes('default');
   const replacement = hasSlackFailed ? [notice(REPLACE_URL)] : [];
   return [...problems, ...replacement, notice(`to test again, run ${command}`)];
 }

@@ -18,6 +18,8 @@ import { urlSecret } from './url-source.ts';
 export interface ClusterTest {
   /** False if the cluster has rejected the Job or its pod. The errors then say nothing about the sinks. */
   readonly admitted: boolean;
+  /** Set if the test failed before it had a Job, so no URL was tried. */
+  readonly unstarted?: true;
   readonly sinks: readonly SinkResult[];
 }
 
@@ -85,7 +87,7 @@ async function errorOf(
 
 /** The result of a test that failed before it had a Job. `admitted` is true, because the cluster has rejected nothing. */
 export function unstartedTest(sinks: readonly SinkSettings[], error: string): ClusterTest {
-  return { admitted: true, sinks: sinks.map(({ name, type }) => ({ name, type, error })) };
+  return { admitted: true, unstarted: true, sinks: sinks.map(({ name, type }) => ({ name, type, error })) };
 }
 
 async function uniqueSuffix({ ports }: TestHost): Promise<string> {

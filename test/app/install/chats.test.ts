@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { compareChats } from '#app/install/chats.ts';
 import { readManifest } from '#app/install/manifest.ts';
 import { testNotices } from '#app/install/test-chats.ts';
+import { unstartedTest } from '#app/notify/cluster-test.ts';
 import { installation } from '#test/support/installation.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 
@@ -80,4 +81,12 @@ test.each([
 test("a failed test of the chart's own chat says how to replace its URL", () => {
   const sinks = [{ name: 'default', type: 'slack', error: 'the response was 404' }];
   expect(testNotices({ admitted: true, sinks }, {})[1].message).toContain('--slack -');
+});
+
+test("a test of the chart's own chat that never started is an error without advice about the URL", () => {
+  const result = unstartedTest([{ name: 'default', type: 'slack' }], 'no installation');
+  expect(testNotices(result, {})).toEqual([
+    { severity: 'error', message: expect.stringContaining('no installation') },
+    { severity: 'note', message: expect.stringContaining('to test again') },
+  ]);
 });
