@@ -45,7 +45,10 @@ async function readCause(store: OpenedStore, job: KubeObject): Promise<string | 
   return jobPhase(job) === 'failed' ? statusMessage(job) : undefined;
 }
 
-/** The Job's failure policy matches exit code 64, with which every later tick would end too. */
+/**
+ * The Job's `podFailurePolicy`, in charts/minutehand/files/cron-job.yaml, matches exit code 64 (`EXIT.usage`).
+ * That means invalid flags or configuration, so every later tick would fail too.
+ */
 function isPermanentFailure({ status }: KubeObject): boolean {
   return itemsAt(status, 'conditions').some((one) => textAt(one, 'reason') === 'PodFailurePolicy');
 }
@@ -68,27 +71,40 @@ async function readTick(store: OpenedStore, job: KubeObject): Promise<Tick> {
   };
 }
 
+/** The state when the wait began. */
+interface Baseline {
+  readonly jobNames: ReadonlySet<string>;
+  /** The event of the latest rejection, if the cluster was already rejecting the tick's Job. */
+  readonly rejection: KubeObject | undefined;
+}
+
+async function readBaseline(store: OpenedStore): Promise<Baseline | undefined> {
+  const jobs = await listTicks(store);
+  if (jobs === undefined) return undefined;
+  const jobNames = new Set(jobs.map(({ metadata }) => metadata.name));
+  return { jobNames, rejection: await readRejection(store, jobs) };
+}
+
+function rejectedTick(rejection: KubeObject, baseline: Baseline): Tick {
+  const cause = `the cluster has rejected the tick's Job: ${eventText(rejection)}`;
+  // A repeated rejection updates the same event, which changes its resourceVersion.
+  const isOldRejection =
+    baseline.rejection !== undefined &&
+    baseline.rejection.metadata.resourceVersion === rejection.metadata.resourceVersion;
+  return { result: 'pending', job: null, cause, isPermanentFailure: false, isOldRejection };
+}
+
 /**
- * Returns a function that reads the ticks that have started since its first call, oldest first. If none has started
- * because the cluster rejects the Job, it returns one pending tick with that cause.
+ * Reads the ticks that have started since the baseline, oldest first. If none has started because the cluster rejects
+ * the Job, it returns one pending tick with that cause.
  */
-function newTickReader(store: OpenedStore): () => Promise<readonly Tick[]> {
-  let oldJobNames: ReadonlySet<string> | undefined;
-  /** The resourceVersion of the rejection's event when the wait began, or '' without one. A repeat changes it. */
-  let oldRejectionVersion: string | undefined;
-  return async () => {
-    const jobs = await listTicks(store);
-    if (jobs === undefined) return [];
-    oldJobNames ??= new Set(jobs.map(({ metadata }) => metadata.name));
-    const fresh = jobs.filter(({ metadata }) => !oldJobNames?.has(metadata.name));
-    if (fresh.length > 0) return Promise.all(fresh.map((job) => readTick(store, job)));
-    const rejection = await readRejection(store, jobs);
-    oldRejectionVersion ??= rejection?.metadata.resourceVersion ?? '';
-    if (rejection === undefined) return [];
-    const cause = `the cluster has rejected the tick's Job: ${eventText(rejection)}`;
-    const isOldRejection = rejection.metadata.resourceVersion === oldRejectionVersion;
-    return [{ result: 'pending', job: null, cause, isPermanentFailure: false, isOldRejection }];
-  };
+async function readTicksSince(store: OpenedStore, baseline: Baseline): Promise<readonly Tick[]> {
+  const jobs = await listTicks(store);
+  if (jobs === undefined) return [];
+  const fresh = jobs.filter(({ metadata }) => !baseline.jobNames.has(metadata.name));
+  if (fresh.length > 0) return Promise.all(fresh.map((job) => readTick(store, job)));
+  const rejection = await readRejection(store, jobs);
+  return rejection === undefined ? [] : [rejectedTick(rejection, baseline)];
 }
 
 function reportCause(report: CauseReporter, { job, cause, isOldRejection }: Tick): void {
@@ -97,7 +113,7 @@ function reportCause(report: CauseReporter, { job, cause, isOldRejection }: Tick
   report(cause, `${subject}${cause}; waiting for the next tick`);
 }
 
-/** Prefers a success, and then an earlier failure to a tick that has only just started. */
+/** Prefers a success, then the newest tick with a cause, and then the newest. One that has just started has no cause yet. */
 function mostRelevant(ticks: readonly Tick[]): Tick | undefined {
   const success = ticks.find(({ result }) => result === 'succeeded');
   return success ?? ticks.findLast(({ cause }) => cause !== null) ?? ticks.at(-1);
@@ -109,11 +125,16 @@ function mostRelevant(ticks: readonly Tick[]): Tick | undefined {
  */
 export async function awaitTick(store: OpenedStore, ports: Ports, seconds: number): Promise<AwaitedTick> {
   const end = performance.now() + seconds * 1000;
-  const readTicks = newTickReader(store);
   const report = causeReporter(ports);
+  let baseline: Baseline | undefined;
   let latest: Tick | undefined;
   while (performance.now() < end && !ports.isStopped()) {
-    latest = mostRelevant(await readTicks()) ?? latest;
+    if (baseline === undefined) {
+      baseline = await readBaseline(store);
+      if (baseline?.rejection) latest = rejectedTick(baseline.rejection, baseline);
+    } else {
+      latest = mostRelevant(await readTicksSince(store, baseline)) ?? latest;
+    }
     if (latest?.result === 'succeeded' || latest?.isPermanentFailure) break;
     if (latest) reportCause(report, latest);
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));

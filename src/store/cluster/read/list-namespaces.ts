@@ -20,7 +20,13 @@ interface ListPlan {
 const LISTS_AT_ONCE: GrowingLimit = { first: 8, later: 32 };
 /** Each long list holds up to two full pages in memory. */
 const LONG_LISTS_AT_ONCE = 2;
-const FEW_LISTS = 16;
+/**
+ * The most namespaces whose limited lists start without a probe. Each one requests a first page, so this
+ * bounds what is downloaded in vain if the list is abandoned. The exact number is a choice, not a limit of the server.
+ */
+const MAX_UNPROBED_NAMESPACES = 16;
+/** A nearby server gets these lists in turn. If it is slow to answer, all of them run at once. */
+const UNPROBED_LISTS_AT_ONCE: GrowingLimit = { first: 1, later: MAX_UNPROBED_NAMESPACES };
 
 /** A plain list has no field selector that the server could reject, and no allowance that it could exceed. */
 function isPlain({ without, allowance }: TypeListRequest): boolean {
@@ -32,18 +38,22 @@ function plainPlan(request: TypeListRequest): ListPlan {
   return { request, atOnce: request.reduce ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE };
 }
 
-/** Whether the first pages are small enough to request together, without knowing how long the lists are. */
-function startsSmall(request: TypeListRequest, count: number): boolean {
-  // `namespaces` is set only for a list that is limited to the namespaces of its schedules. Any other list needs the
-  // probe, because the server may not have its type.
-  if (request.namespaces === undefined) return false;
-  return request.allowance !== undefined && request.without === undefined && count <= FEW_LISTS;
+/** Whether a list with an allowance can start without knowing how long the lists are. */
+function canSkipProbe(request: TypeListRequest, count: number): boolean {
+  // The caller names namespaces for a list that follows its schedules. For any other, the server may not have the type.
+  const hasCallerNamedNamespaces = request.namespaces !== undefined;
+  // With an allowance, `listPages` prefetches no page, and stops once the lists are too long.
+  const hasAllowance = request.allowance !== undefined;
+  // Only a probe shows whether the server supports a field selector.
+  const hasFieldSelector = request.without !== undefined;
+  const hasFewNamespaces = count <= MAX_UNPROBED_NAMESPACES;
+  return hasCallerNamedNamespaces && hasAllowance && !hasFieldSelector && hasFewNamespaces;
 }
 
 /** Returns undefined if the plan depends on what a probe finds. */
 function planWithoutProbe(request: TypeListRequest, count: number): ListPlan | undefined {
   if (isPlain(request) && isBuiltIn(request.type)) return plainPlan(request);
-  if (startsSmall(request, count)) return { request, atOnce: { first: 1, later: FEW_LISTS } };
+  if (canSkipProbe(request, count)) return { request, atOnce: UNPROBED_LISTS_AT_ONCE };
   return undefined;
 }
 
@@ -53,39 +63,40 @@ function planWithoutProbe(request: TypeListRequest, count: number): ListPlan | u
  */
 function planAfterProbe(request: TypeListRequest, probe: PagedListResult, count: number): ListPlan {
   if (isPlain(request)) return plainPlan(request);
-  // A server that has rejected the field selector would reject it in each namespace.
-  const isUnfiltered = probe.state === 'read' && probe.without === undefined;
-  const next = isUnfiltered ? { ...request, without: undefined } : request;
+  // Either no field selector was requested, or the server has rejected it, as it would in each namespace.
+  const wasReadWhole = probe.state === 'read' && probe.without === undefined;
+  const next = wasReadWhole ? { ...request, without: undefined } : request;
   const expected = probe.state === 'read' ? probe.objects.length * count : 0;
   const mayExceed = request.allowance !== undefined && expected > request.allowance.left();
-  const isLong = mayExceed || (isUnfiltered && request.reduce !== undefined);
+  const isLong = mayExceed || (wasReadWhole && request.reduce !== undefined);
   return { request: next, atOnce: isLong ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE };
 }
 
 function listAll(
   client: ApiClient,
   { request, atOnce }: ListPlan,
-  namespaces: readonly string[],
+  toList: readonly string[],
 ): Promise<readonly PagedListResult[]> {
-  return mapLimited(namespaces, atOnce, (namespace) => listPages(client, { ...request, namespace }));
+  return mapLimited(toList, atOnce, (namespace) => listPages(client, { ...request, namespace }));
 }
 
 /**
  * Returns one result for each namespace, in their order. Most lists begin with a probe: one namespace alone, which shows
  * whether the server has the type, whether it supports the field selector, and how long the lists are.
+ * @param toList the namespaces to read. `request.namespaces` has those that the store's caller asked for, if any.
  */
 export async function listNamespaces(
   client: ApiClient,
   request: TypeListRequest,
-  namespaces: readonly string[],
+  toList: readonly string[],
 ): Promise<readonly PagedListResult[]> {
-  const [probed, ...others] = namespaces;
+  const [probed, ...others] = toList;
   if (probed === undefined) return [];
-  const plan = planWithoutProbe(request, namespaces.length);
-  if (plan !== undefined) return listAll(client, plan, namespaces);
+  const plan = planWithoutProbe(request, toList.length);
+  if (plan !== undefined) return listAll(client, plan, toList);
 
   const probe = await listPages(client, { ...request, namespace: probed });
-  if (probe.state === 'absent') return namespaces.map(() => probe);
+  if (probe.state === 'absent') return toList.map(() => probe);
   const rest = await listAll(client, planAfterProbe(request, probe, others.length), others);
   return [probe, ...rest];
 }
