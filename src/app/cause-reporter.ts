@@ -1,3 +1,5 @@
+/** For commands that poll while they wait, such as `install`: tells the user why the wait goes on. */
+
 import { normalizedCause } from '#kubernetes/pods/pod-cause.ts';
 import type { Ports } from './ports.ts';
 import { notice } from './result.ts';

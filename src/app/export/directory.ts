@@ -68,7 +68,10 @@ function assertOwnsGeneratedFiles(directory: ExportDirectory, entries: readonly 
   }
 }
 
-/** Without a kustomization, Flux and Argo CD apply all manifests of a directory. With ours, they would prune the others. */
+/**
+ * Flux and Argo CD apply all manifests of a directory that has no kustomization. The export's kustomization lists only
+ * its own files, so they would then delete the objects of the other manifests.
+ */
 function assertHasNoOtherManifests(directory: ExportDirectory, entries: readonly FlatEntry[]): void {
   const other = entries.find((entry) => {
     const { name } = entry;

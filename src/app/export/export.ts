@@ -1,4 +1,8 @@
-/** Renders the chart and the program into a directory that Flux, Argo CD or kubectl applies. It reads no cluster. */
+/**
+ * Implements `minutehand install --export`: it renders the chart into a directory that Flux, Argo CD or kubectl
+ * applies, and reads no cluster. The files include the program, which is Minutehand's own code in ConfigMaps. All
+ * checks come before the first write, so a rejected export changes nothing.
+ */
 
 import { helmError, openHelm, RELEASE } from '#app/install/helm.ts';
 import { readManifest } from '#app/install/manifest.ts';
@@ -54,6 +58,7 @@ export interface ExportDocument extends EarlierExport {
   readonly changedFiles: readonly string[];
 }
 
+/** Reads the export that the directory already has. It throws if a newer Minutehand has written it. */
 async function readEarlierExport(ports: Ports, { name, texts }: ExportDirectory): Promise<EarlierExport> {
   const manifest = await readManifest(ports, texts.get(MAIN_FILE) ?? '');
   const labels = manifest.ticks?.configMap.object.metadata.labels;

@@ -1,6 +1,6 @@
 /**
- * Locates the common mistakes in values that Helm has rejected: an unknown key, a wrong type and an unknown choice. Helm
- * names neither their lines nor a fix.
+ * Locates the common mistakes in an export's values.yaml, after Helm has rejected it: an unknown key, a wrong type and
+ * an unknown choice. Helm names neither their lines nor a fix, so this walks the values along the chart's JSON Schema.
  */
 
 import { isObject } from '#core/object/canonical.ts';
@@ -25,6 +25,7 @@ const TYPE_NAMES: Readonly<Record<string, string>> = {
   string: 'a string',
 };
 
+/** Writes a path such as `config.namespaces[0]`. */
 function nameOf(path: FieldPath): string {
   const parts = path.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`));
   return parts.join('').slice(1) || 'the file';

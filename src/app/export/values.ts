@@ -1,4 +1,7 @@
-/** Reads or creates the values of an export, and rejects those that an export cannot serve. */
+/**
+ * Reads or creates the Helm values of `install --export`. The first export creates values.yaml from the flags, and
+ * later ones read that file. Values that do not belong in Git, or would not work with Flux, are rejected.
+ */
 
 import type { GivenValues } from '#app/install/given-values.ts';
 import type { Manifest } from '#app/install/manifest.ts';
@@ -17,7 +20,7 @@ import type { YamlWriter } from './files.ts';
 /** The flags from which the first export creates values.yaml. Later exports read that file. */
 export type FirstFlags = Pick<ValueFlags, 'bucket' | 'jobsIn'>;
 
-const NOTHING_GIVEN: GivenValues = { args: [], removals: [], names: () => false };
+const NOTHING_GIVEN: GivenValues = { args: [], removals: [], hasKey: () => false };
 const COZYSTACK_API = 'strategy.backups.cozystack.io/v1alpha1';
 
 export function valuesText({ toYaml }: YamlWriter, values: JsonObject): string {

@@ -1,4 +1,7 @@
-/** Waits for a successful tick after an installation, and finds the cause if there is none. */
+/**
+ * Waits for a successful tick after `minutehand install` has deployed, and finds the cause if there is none. The first
+ * poll records a baseline: the tick Jobs that already exist. Later polls judge only the Jobs that are new since then.
+ */
 
 import { type CauseReporter, causeReporter } from '#app/cause-reporter.ts';
 import { objectsIn } from '#app/load/list.ts';
@@ -53,6 +56,7 @@ function isPermanentFailure({ status }: KubeObject): boolean {
   return itemsAt(status, 'conditions').some((one) => textAt(one, 'reason') === 'PodFailurePolicy');
 }
 
+/** One tick as a poll has seen it. */
 interface Tick extends AwaitedTick {
   readonly isPermanentFailure: boolean;
   /** A rejection from before the wait, which the change may have fixed. */

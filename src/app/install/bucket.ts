@@ -1,3 +1,8 @@
+/**
+ * Validates the flag `--bucket` of `minutehand install`. The backup pods pass the bucket to rclone, so a mistake would
+ * otherwise show only in the first backup.
+ */
+
 import { readText } from '#app/config/parsers.ts';
 import { BUCKET_SYNTAX, REJECTED_TYPE } from '#backups/storage/bucket.ts';
 

@@ -1,4 +1,7 @@
-/** Finds the chats that a Helm revision adds or changes. A chat is a sink that people read, such as Slack. */
+/**
+ * Finds the chats that a Helm revision adds or changes, so that `install` sends a test message only to those. A chat
+ * is a sink that people read, such as Slack.
+ */
 
 import type { SinkSettings } from '#app/config/config.ts';
 import { isChatSink } from '#app/notify/sink-policy.ts';
@@ -28,6 +31,7 @@ interface Chat {
  */
 function urlIdentityOf(sink: SinkSettings, { objects, ticks }: Manifest): Json {
   const source = urlSecret(sink, ticks?.cronJob);
+  // Without a Secret, only the reference can be compared: the file's path, the `env` entry, or the variable's name.
   if (source === undefined) return sink.urlFile ?? urlVariable(sink, ticks?.cronJob) ?? sink.urlEnv ?? null;
   const secret = objects.find(({ kind, metadata }) => kind === SECRET.kind && metadata.name === source.name);
   return { ...source, content: textAt(secret?.['data'] as Json, source.key) ?? null };

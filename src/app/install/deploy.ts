@@ -1,6 +1,9 @@
 /**
- * Writes a prepared revision to the cluster. The namespace and the program's ConfigMaps come before Helm's upgrade, and
- * old programs are deleted after it, so that no tick lacks its program.
+ * Writes the revision that prepare.ts has computed to the cluster, for `minutehand install`. The program is
+ * Minutehand's own code, which the ticks load from ConfigMaps. The order ensures that no tick lacks it:
+ * 1. Create the namespace, and store the new program.
+ * 2. Run `helm upgrade --install`.
+ * 3. Delete the programs that no revision uses, even if Helm has failed.
  */
 
 import { MinutehandError, notice } from '#app/result.ts';
@@ -19,7 +22,9 @@ const CONTINUE = 'to continue, repeat the command';
 const FIELD_CONFLICT = /\bconflicts? with "/;
 
 interface DeployOptions {
+  /** From `--force-conflicts`. */
   readonly forcesConflicts: boolean;
+  /** Called before the first change. From then on, Ctrl-C must let the current step finish. */
   readonly onFirstWrite: () => void;
 }
 
@@ -51,6 +56,7 @@ function interruptionBeforeChange({ earlier }: InstallSession): MinutehandError 
   return new MinutehandError('Rejected', `the command was interrupted: ${left}`, [], [CONTINUE]);
 }
 
+/** The next step for the user after Helm has failed in the middle of a revision. */
 function fixOf({ ports }: InstallSession, problem: string, latest: Revision): string {
   if (isChanging(latest)) return 'to continue, undo the change, and then repeat the command';
   if (ports.isStopped()) return CONTINUE;
@@ -58,6 +64,10 @@ function fixOf({ ports }: InstallSession, problem: string, latest: Revision): st
   return 'fix: to overwrite the changes of others, such as a pause of the ticks, repeat the command with --force-conflicts';
 }
 
+/**
+ * Builds the error for a failed upgrade. If Helm has recorded a revision after `previous`, objects may have changed,
+ * so the error says how to undo that.
+ */
 async function failureOf(
   session: InstallSession,
   problem: string,
@@ -101,6 +111,7 @@ export async function deploy(
   await createNamespace(store);
   if (next.program) await storeProgram(store, next.program);
   const upgrade = ['upgrade', RELEASE, BUILT_CHART, ...flags, ...next.args];
+  // Undefined if the user has interrupted the command before Helm could start.
   const result = ports.isStopped() ? undefined : await helm.attempt(upgrade, next.values);
   await cleanUp(session, next);
   if (result === undefined) throw interruptionBeforeChange(session);

@@ -1,4 +1,9 @@
-/** Reads `--set` and `--values`. Helm parses and merges them, after the earlier values. */
+/**
+ * Turns the user's `--set` and `--values` into Helm's arguments, for `minutehand install`. Helm does the merging: it
+ * starts with the release's earlier values on standard input, and then applies the files and the `--set` flags.
+ *
+ * This file parses the flags only to learn which keys the user has set, and which keys the user wants to remove.
+ */
 
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions } from '#app/result.ts';
@@ -19,17 +24,24 @@ export interface GivenValues {
   readonly args: readonly string[];
   /** The keys of `--set KEY=null` to take out of the earlier values, each as a path such as ['backups', 'bucket']. */
   readonly removals: readonly (readonly string[])[];
-  /** Whether the user names a value, such as `image.tag`. */
-  readonly names: (key: string) => boolean;
+  /** Whether `--set` or a `--values` file has this key, such as `image.tag`, with any value. */
+  readonly hasKey: (key: string) => boolean;
 }
 
+/** One `KEY=VALUE` of `--set`. */
 interface Assignment {
+  /** Such as `image.tag=1.2`. */
   readonly text: string;
+  /** Such as `image.tag`. */
   readonly key: string;
+  /** Such as ['image', 'tag']. */
   readonly path: readonly string[];
 }
 
-/** Splits `a=1,b={x,y}` into `a=1` and `b={x,y}`: a comma ends an assignment, unless it is escaped or in a list. */
+/**
+ * Matches each assignment in `a=1,b={x,y}`, here `a=1` and `b={x,y}`. An assignment consists of escaped characters,
+ * lists in braces, and any characters but a comma.
+ */
 const ASSIGNMENT = /(?:\\.|=\{.*?\}|[^,])+/gs;
 
 /**
@@ -54,39 +66,50 @@ async function readValuesFile({ readText }: Pick<Ports, 'readText'>, path: strin
   }
 }
 
+/** True for a missing value, null, '', [] and {}. */
 function isUnsetOrEmpty(value: Json | undefined): boolean {
-  return typeof value === 'object'
-    ? Object.keys(value ?? {}).length === 0
-    : value === undefined || value === '';
+  if (value === undefined || value === null || value === '') return true;
+  return typeof value === 'object' && Object.keys(value).length === 0;
 }
 
+/**
+ * Whether Minutehand must handle a `--set KEY=null` itself, by removing the key from the earlier values.
+ *
+ * Helm uses the null to remove a default. If the key has none, as with `--set backups.bucket=null`, Helm can keep the
+ * null, which the chart's schema rejects. If the defaults or a `--values` file have a value, only Helm can remove it.
+ */
+function isRemoval({ text, key, path }: Assignment, defaultsAndFiles: readonly Json[]): boolean {
+  const setsNull = text === `${key}=null`;
+  const hasListIndex = key.includes('[');
+  if (!setsNull || hasListIndex) return false;
+  return defaultsAndFiles.every((values) => isUnsetOrEmpty(valueAt(values, path)));
+}
+
+/** @param chart the chart's directory, whose values.yaml has the defaults */
 export async function readGivenValues(
   ports: Pick<Ports, 'readText'>,
   { files, settings }: ValueOptions,
   chart: string,
 ): Promise<GivenValues> {
   const assignments = settings.flatMap((one) => one.match(ASSIGNMENT) ?? []).map(readAssignment);
-  const documents = await Promise.all(files.map((path) => readValuesFile(ports, path)));
+  const fileValues = await Promise.all(files.map((path) => readValuesFile(ports, path)));
   const defaults = await readValuesFile(ports, `${chart}/values.yaml`);
 
-  // Helm uses `--set KEY=null` to remove a default. If the key has none, Helm can keep the null, which the chart's
-  // schema rejects. Such a key is removed from the earlier values instead.
-  function isRemoval({ text, key, path }: Assignment): boolean {
-    if (text !== `${key}=null` || key.includes('[')) return false;
-    return [defaults, ...documents].every((one) => isUnsetOrEmpty(valueAt(one, path)));
-  }
-  function names(wanted: string): boolean {
-    const isInFile = documents.some((one) => valueAt(one, wanted.split('.')) !== undefined);
-    return isInFile || assignments.some(({ key }) => key === wanted);
+  const removals = assignments.filter((assignment) => isRemoval(assignment, [defaults, ...fileValues]));
+  const forHelm = assignments.filter((assignment) => !removals.includes(assignment));
+  function hasKey(wantedKey: string): boolean {
+    const isInFile = fileValues.some((values) => valueAt(values, wantedKey.split('.')) !== undefined);
+    return isInFile || assignments.some(({ key }) => key === wantedKey);
   }
 
-  const passed = assignments.filter((one) => !isRemoval(one));
   return {
     args: [
-      ...['-', ...files].map((path) => `--values=${path}`),
-      ...passed.map(({ text }) => `--set=${text}`),
+      // The earlier values come first, from standard input, so that the user's flags override them.
+      '--values=-',
+      ...files.map((path) => `--values=${path}`),
+      ...forHelm.map(({ text }) => `--set=${text}`),
     ],
-    removals: assignments.filter(isRemoval).map(({ path }) => path),
-    names,
+    removals: removals.map(({ path }) => path),
+    hasKey,
   };
 }

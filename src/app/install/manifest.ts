@@ -1,4 +1,7 @@
-/** Reads what a release does from its manifest: the YAML that Helm has rendered from all defaults and flags. */
+/**
+ * Reads what a release does from its manifest: the YAML that Helm has rendered from all defaults and flags. `install`
+ * uses this for its preview and its checks, so it need not repeat the chart's logic.
+ */
 
 import { type Candidate, candidatesAmong, DEFAULT_INSTALLATION } from '#app/load/installation.ts';
 import type { Ports } from '#app/ports.ts';
@@ -14,7 +17,9 @@ const UNREAD_KIND = /^kind: (CustomResourceDefinition|JobBackupStrategy)$/m;
 
 export interface Manifest {
   readonly objects: readonly KubeObject[];
-  /** The ticks' CronJob and configuration. */
+  /**
+   * The ticks' CronJob, their ConfigMap, and the configuration parsed from it. Undefined if the manifest lacks them.
+   */
   readonly ticks: Candidate | undefined;
 }
 

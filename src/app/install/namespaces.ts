@@ -1,4 +1,9 @@
-/** Handles namespaces that are listed in the values but missing from the cluster. */
+/**
+ * Handles namespaces that are listed in the Helm values but missing from the cluster, for `minutehand install`. The
+ * values have two lists, and an empty one means all namespaces:
+ * - `workloadNamespaces` says where Jobs may run. A deleted namespace is dropped from it, with a warning.
+ * - `config.namespaces` says what the ticks watch. A deleted namespace there is an error, which the user must fix.
+ */
 
 import { objectsIn } from '#app/load/list.ts';
 import type { OpenedStore } from '#app/ports.ts';
@@ -96,7 +101,7 @@ function emptyListError(
   ]);
 }
 
-/** It is the user's decision to stop watching a namespace, which a restore may be about to bring back. */
+/** The command never stops watching a namespace by itself, because a restore may be about to bring it back. */
 function watchedListError(
   cluster: ClusterChoice,
   remaining: readonly string[],
@@ -131,7 +136,7 @@ export async function dropDeletedNamespaces(
 ): Promise<{ readonly values: JsonObject; readonly warnings: readonly Notice[] }> {
   /** Divides the list at `key` into the deleted and the remaining namespaces. It throws if all were deleted. */
   async function splitStoredList(key: string) {
-    const isReplacedByUser = flags.given.names(key);
+    const isReplacedByUser = flags.given.hasKey(key);
     const names = isReplacedByUser ? [] : scalarTextsAt(values, ...key.split('.'));
     const stored = names.filter((name) => name !== RELEASE && !flags.jobsIn.includes(name));
     const deleted = await findMissingNamespaces(store, stored);

@@ -1,4 +1,11 @@
-/** Computes the next revision of the release, and rejects wrong values. It writes nothing. */
+/**
+ * Computes and checks the next Helm revision for `minutehand install`, and writes nothing. `prepareRevision` applies
+ * the flags to the earlier values, renders the chart with `helm template`, and rejects mistakes that show in the
+ * result. install.ts then previews the revision, and deploy.ts applies it. `install --export` reuses some of the
+ * checks.
+ *
+ * The program is Minutehand's own code. It is stored in ConfigMaps, unless the user runs an image that contains it.
+ */
 
 import type { OpenedStore, Ports } from '#app/ports.ts';
 import { invalidOptions, type Notice } from '#app/result.ts';
@@ -24,32 +31,36 @@ import { assertImageIsChosen, firstValues, nextValues, type ValueFlags } from '.
 /** The chart's schema requires at least this, even without a stored program. */
 const MIN_PROGRAM_PARTS = 1;
 
+/** What all steps of one `install` share. */
 export interface InstallSession {
   readonly ports: Ports;
   readonly store: OpenedStore;
   readonly helm: Helm;
   readonly cluster: ClusterChoice;
-  /** Undefined for a first installation. */
+  /** The installed release. Undefined for a first installation. */
   readonly earlier: Release | undefined;
 }
 
 export interface NextRevision {
   /** Helm's standard input. */
   readonly values: JsonObject;
+  /** Helm's `--values` and `--set` arguments. */
   readonly args: readonly string[];
   /** The program to store in ConfigMaps. Undefined if the ticks run the user's own image. */
   readonly program: ProgramArchive | undefined;
   /** The summaries of the release before and after the change. */
   readonly before: ReleaseSummary | undefined;
   readonly after: ReleaseSummary;
+  /** The added and changed chats, which get a test message. */
   readonly chats: ChatChanges;
+  /** The rendered YAML. */
   readonly manifest: string;
   readonly warnings: readonly Notice[];
 }
 
 /**
- * Helm's arguments for the stored program. As `--set`, they override the old program in a `--values` file that `helm
- * get values` has written.
+ * Helm's arguments for the stored program. They use `--set`, which wins over `--values`, because a user's file may
+ * come from `helm get values` and still name the old program.
  */
 export function programArguments(program: ProgramArchive | undefined): readonly string[] {
   const partCount = program?.parts.length ?? MIN_PROGRAM_PARTS;
@@ -60,25 +71,36 @@ export function programArguments(program: ProgramArchive | undefined): readonly 
   ];
 }
 
+/** The errors in the ticks' configuration, and in the Job template of their CronJob. */
+function tickProblems({ ticks }: Manifest): readonly string[] {
+  const configErrors = ticks?.errors ?? [];
+  const jobTemplate = memberAt(ticks?.cronJob?.spec, 'jobTemplate') ?? {};
+  const templateFindings = checkJobTemplate(jobTemplate, ['spec', 'jobTemplate'], {}).map(issueFinding);
+  const templateErrors = templateFindings.filter(({ severity }) => severity === 'error');
+  return [...configErrors, ...templateErrors].map(({ what }) => what);
+}
+
+/** The general reason why the manifest has no usable installation, if there is one. */
+function installationProblems({ ticks }: Manifest): readonly string[] {
+  const installation = ticks?.installation;
+  return installation && 'problem' in installation ? [installation.problem] : [];
+}
+
 /**
  * Summarizes the manifest. It throws for the mistakes that the chart's schema lets through, but that the API server or
  * every tick would reject.
  */
 export function checkedSummary(ports: Ports, manifest: Manifest): ReleaseSummary {
-  const { cronJob, errors = [] } = manifest.ticks ?? {};
-  const issues = checkJobTemplate(memberAt(cronJob?.spec, 'jobTemplate') ?? {}, ['spec', 'jobTemplate'], {});
-  const ofCronJob = issues.map(issueFinding).filter(({ severity }) => severity === 'error');
-  const problems = [...errors, ...ofCronJob].map(({ what }) => withoutUrlPaths(what));
+  const problems = tickProblems(manifest);
   const summary = summarize(ports, manifest);
   if (summary !== undefined && problems.length === 0) return summary;
-  const installation = manifest.ticks?.installation;
-  const reason = installation && 'problem' in installation ? [withoutUrlPaths(installation.problem)] : [];
-  throw invalidOptions(
-    'nothing was changed: no tick could run with these values',
-    problems.length > 0 ? problems : reason,
-  );
+  const details = problems.length > 0 ? problems : installationProblems(manifest);
+  // A problem can quote a sink's URL, whose path is a secret.
+  const maskedDetails = details.map((text) => withoutUrlPaths(text));
+  throw invalidOptions('nothing was changed: no tick could run with these values', maskedDetails);
 }
 
+/** Checks the cron expression of the weekly summary message. */
 export function assertSummaryScheduleIsValid({ weeklySummary: expression }: ReleaseSummary): void {
   if (expression === null) return;
   const compiled = compileTiming({ expression, dialect: DIALECTS.kubernetes, zone: 'UTC' });
@@ -108,50 +130,61 @@ function assertJobsInIsPermitted({ jobsIn }: ValueFlags, { runsPodsIn }: Release
 }
 
 /**
- * `--jobs-in` is meant to limit Jobs to some namespaces, which `--set workloadNamespaces=null` would undo. Only a release
- * that has already permitted all namespaces may keep its empty list.
+ * `--jobs-in` is meant to limit Jobs to the namespaces in the value `workloadNamespaces`. An empty list permits every
+ * watched namespace, so `--jobs-in shop --set workloadNamespaces=null` would do the opposite.
  */
-function assertJobsInKeepsLimit(next: NextRevision, earlier: Manifest | undefined, manifest: Manifest): void {
-  const wasListed = earlier !== undefined && workloadNamespacesOf(earlier).length > 0;
-  // A release that watches only `shop` and `ledger`, and loses its list [shop], gains `ledger` but not all namespaces.
-  const losesList = wasListed && workloadNamespacesOf(manifest).length === 0;
-  // A first installation has no list to lose, but can widen to all namespaces.
-  if (!losesList && !widensToAllNamespaces(next)) return;
+function assertJobsInKeepsLimit(
+  next: NextRevision,
+  earlierManifest: Manifest | undefined,
+  nextManifest: Manifest,
+): void {
+  // An upgrade empties the list. A release that watches `shop` and `ledger`, and had [shop], would gain `ledger`.
+  const hadList = earlierManifest !== undefined && workloadNamespacesOf(earlierManifest).length > 0;
+  const losesList = hadList && workloadNamespacesOf(nextManifest).length === 0;
+  // A first installation has no list to lose, but can still gain all namespaces.
+  const liftsLimit = losesList || widensToAllNamespaces(next);
+  if (!liftsLimit) return;
   throw invalidOptions(
     'nothing was changed: --jobs-in would leave workloadNamespaces empty, which permits all namespaces; do not empty a list of namespaces with --set or --values, but list those that stay',
   );
+}
+
+async function renderChart(helm: Helm, values: JsonObject, args: readonly string[]): Promise<string> {
+  const rendering = await helm.attempt(['template', RELEASE, BUILT_CHART, ...args], values);
+  if (!rendering.ok) throw helmError('InvalidOptions', 'nothing was changed', rendering.problem);
+  return rendering.output;
 }
 
 export async function prepareRevision(session: InstallSession, flags: ValueFlags): Promise<NextRevision> {
   const { ports, store, helm, earlier } = session;
   if (earlier) assertImageIsChosen(earlier.values, earlier.version, flags);
   const startingValues = earlier?.values ?? firstValues(await hasForeignBackupApi(store));
-  const wanted = nextValues(startingValues, flags);
-  const { values, warnings } = await dropDeletedNamespaces(session, wanted, flags);
-  // The chart needs the program's checksum to render, and only the rendering shows whether the ticks use the program.
-  const packed = packProgram();
-  const template = ['template', RELEASE, BUILT_CHART, ...flags.given.args, ...programArguments(packed)];
-  const rendering = await helm.attempt(template, values);
-  if (!rendering.ok) throw helmError('InvalidOptions', 'nothing was changed', rendering.problem);
+  const valuesWithFlags = nextValues(startingValues, flags);
+  const { values, warnings } = await dropDeletedNamespaces(session, valuesWithFlags, flags);
 
-  const manifest = await readManifest(ports, rendering.output);
+  // The program is always packed: the chart needs its checksum to render, and only the result shows whether it is used.
+  const packed = packProgram();
+  const manifestText = await renderChart(helm, values, [...flags.given.args, ...programArguments(packed)]);
+  const manifest = await readManifest(ports, manifestText);
   const after = checkedSummary(ports, manifest);
+
   const earlierManifest = earlier && (await readManifest(ports, earlier.manifest));
   const before = earlierManifest && summarize(ports, earlierManifest);
-  // A failed first installation has tested no chat.
+  // If the first installation has failed, its chats never got a test message, so all chats count as new.
   const workingManifest = earlier && hasWorked(earlier) ? earlierManifest : undefined;
   const chats = compareChats(workingManifest, manifest);
   const program = after.storedProgram ? packed : undefined;
-  const next = {
+  const next: NextRevision = {
     values,
     args: [...flags.given.args, ...programArguments(program)],
     program,
     before,
     after,
     chats,
-    manifest: rendering.output,
+    manifest: manifestText,
     warnings,
   };
+
   assertSummaryScheduleIsValid(after);
   if (flags.jobsIn.length > 0) assertJobsInKeepsLimit(next, earlierManifest, manifest);
   assertBucketHasNamespace(flags, next);

@@ -1,4 +1,7 @@
-/** Finds out whether a policy or a quota has rejected a tick's Job. That leaves only an event about the CronJob. */
+/**
+ * Finds out whether a policy or a quota has rejected a tick's Job, while `install` waits for a tick. There is no Job
+ * to inspect then, only a FailedCreate event about the CronJob.
+ */
 
 import { CRON_JOB } from '#app/load/cluster-installation.ts';
 import { objectsIn } from '#app/load/list.ts';
@@ -10,7 +13,10 @@ import type { KubeObject } from '#core/object/object.ts';
 import { eventTime, warningsAbout } from '#kubernetes/pods/pod-cause.ts';
 import { RELEASE } from './helm.ts';
 
-/** Returns the event of the latest rejection. It is outdated if the CronJob or one of its Jobs was created after it. */
+/**
+ * Returns the event of the latest rejection, unless it is outdated. A rejection at 10:00 is outdated if a Job was
+ * created at 10:01, or if the CronJob itself was created again.
+ */
 export async function readRejection(
   store: OpenedStore,
   jobs: readonly KubeObject[],

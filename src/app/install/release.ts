@@ -1,4 +1,7 @@
-/** Reads the release that an installation replaces, and rejects those that it must not touch. */
+/**
+ * Reads the installed Helm release that `minutehand install` upgrades. It rejects an installation that another tool
+ * manages, such as Flux, and one that is newer than this command.
+ */
 
 import { CONFIG_MAP, installerOf } from '#app/load/installation.ts';
 import type { OpenedStore } from '#app/ports.ts';

@@ -1,3 +1,5 @@
+/** Validates the webhook URL of `minutehand install --slack`, before it becomes a Helm value. */
+
 import { urlProblem } from '#app/config/parsers.ts';
 import { invalidOptions } from '#app/result.ts';
 

@@ -37,6 +37,7 @@ async function deletePart(store: OpenedStore, part: KubeObject): Promise<void> {
   if (!wasAlreadyGone) assertWritten(result, part);
 }
 
+/** Creates the part, replaces it if its content differs, or else only updates its owner. */
 async function storePart(store: OpenedStore, part: KubeObject): Promise<void> {
   const live = await readIfExists(store, CONFIG_MAP, part.metadata.name);
   const isIntact = live && live['data'] === undefined && sameValue(live['binaryData'], part['binaryData']);
@@ -52,6 +53,7 @@ async function storePart(store: OpenedStore, part: KubeObject): Promise<void> {
   assertWritten(result, part);
 }
 
+/** Builds the ConfigMaps of the program. `metadata` is added to each. */
 export function programParts(
   { sha256, parts }: ProgramArchive,
   metadata: Partial<KubeObject['metadata']>,
@@ -76,7 +78,7 @@ export async function storeProgram(store: OpenedStore, program: ProgramArchive):
   for (const part of programParts(program, ownership)) await storePart(store, part);
 }
 
-/** Keeps every program that `helm rollback` can return to. */
+/** Deletes the parts that no revision in Helm's history names, so every `helm rollback` still finds its program. */
 export async function deleteUnusedPrograms(store: OpenedStore, helm: Helm): Promise<void> {
   const listing = await store.listLabelled({ type: CONFIG_MAP, namespace: RELEASE, labels: PART_LABELS });
   let unused = objectsIn(listing);

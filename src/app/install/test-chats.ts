@@ -1,4 +1,4 @@
-/** Sends the test message of `install`, and reports its failures. */
+/** Sends a test message to the chats that `install` has added or changed, and turns the failures into notices. */
 
 import type { SinkSettings } from '#app/config/config.ts';
 import { findInstallationIn } from '#app/load/cluster-installation.ts';
@@ -27,6 +27,10 @@ export async function testChats(
   return testInCluster(host, installation, chats, waitSeconds);
 }
 
+/**
+ * A failed delivery is an error. A test that the cluster has not admitted is only a warning, because it says nothing
+ * about the sinks.
+ */
 export function testNotices(
   { admitted, unstarted, sinks }: ClusterTest,
   { kubeconfig, context }: ClusterOptions,

@@ -1,4 +1,12 @@
-/** Applies `--slack`, `--bucket` and `--jobs-in` to the Helm values of the release. */
+/**
+ * Applies `--slack`, `--bucket` and `--jobs-in` to the Helm values of a release, for `install` and `install --export`.
+ * `nextValues` is the entry point. Helm applies `--set` and `--values` afterwards, on top of its result.
+ *
+ * `--jobs-in` changes three values:
+ * - `handover`: the kinds whose schedules users may hand over to Minutehand.
+ * - `config.namespaces`: the namespaces that the ticks watch. Empty means all.
+ * - `workloadNamespaces`: the namespaces in which Minutehand may create Jobs. Empty means all watched ones.
+ */
 
 import { invalidOptions, rejected } from '#app/result.ts';
 import { VERSION } from '#app/version.ts';
@@ -13,7 +21,7 @@ export interface ValueFlags {
   readonly jobsIn: readonly string[];
   /** From `--set` and `--values`. */
   readonly given: GivenValues;
-  /** The answer to the question about `health.podLogs`, if it was asked. */
+  /** The user's answer to whether alerts may quote logs (`health.podLogs`), if they were asked. */
   readonly podLogs?: boolean;
 }
 
@@ -26,8 +34,10 @@ export function isTrial(values: JsonObject): boolean {
 }
 
 /**
- * A first installation only watches, and leaves the schedules of each operator to that operator. `hasForeignBackupApi`
- * means that a platform such as Cozystack provides the BackupClass CRD.
+ * The values that a first installation starts from. It only watches, and leaves the schedules of each operator to that
+ * operator.
+ * @param hasForeignBackupApi a platform such as Cozystack provides the BackupClass CRD, so the chart must neither
+ * install that CRD nor run the platform's Plans
  */
 export function firstValues(hasForeignBackupApi: boolean): JsonObject {
   const config = { snapshotSchedule: 'observe', etcdDefragPolicy: 'observe' };
@@ -36,6 +46,7 @@ export function firstValues(hasForeignBackupApi: boolean): JsonObject {
   return { ...values, config: { ...config, backupPlan: 'observe' }, crds: { backupClass: false } };
 }
 
+/** Sets `members` in the mapping `group`, such as `bucket` in `backups`, and keeps its other members. */
 function withMembers(values: JsonObject, group: string, members: JsonObject): JsonObject {
   return { ...values, [group]: { ...objectAt(values, group), ...members } };
 }
@@ -44,62 +55,78 @@ function union(earlier: readonly string[], added: readonly string[]): Json {
   return [...new Set([...earlier, ...added])];
 }
 
+/** Whether the release already creates Jobs: for backups, for a kind that it manages, or for handed-over CronJobs. */
 function createsJobs(values: JsonObject): boolean {
   const modes = ['cronJob', 'jobDriver', 'managedJobs'].map((key) => textAt(values, 'config', key));
   const hasBackups = Boolean(textAt(values, 'backups', 'bucket') || textAt(values, 'backups', 'claim'));
   return hasBackups || modes.includes('manage') || scalarTextsAt(values, 'handover').includes('cronJob');
 }
 
+/** Any `install` over a trial turns it into a normal installation, by removing `suspend`. */
 function withTrialEnded(values: JsonObject): JsonObject {
   if (!isTrial(values)) return values;
   const { suspend: _suspend, ...resumed } = values;
   if (scalarTextsAt(values, 'workloadNamespaces').length > 0) return resumed;
-  // Watching more namespaces later must not also permit Jobs in them.
+  // An empty list would permit Jobs in each namespace that the user watches later. Pin it to those of the trial.
   return { ...resumed, workloadNamespaces: scalarTextsAt(values, 'config', 'namespaces') };
 }
 
+/** Applies `--jobs-in`: accepts handovers of CronJobs, permits Jobs in the namespaces, and watches them. */
 function withJobsIn(values: JsonObject, namespaces: readonly string[]): JsonObject {
   if (namespaces.length === 0) return values;
   let result: JsonObject = { ...values, handover: union(scalarTextsAt(values, 'handover'), ['cronJob']) };
+
   const permitted = scalarTextsAt(values, 'workloadNamespaces');
-  // An empty list permits every namespace. Adding one name would stop the Jobs in the others.
+  // If Jobs already run under an empty list, it stays empty. Adding one name would stop the Jobs in all other namespaces.
   const runsJobsEverywhere = permitted.length === 0 && createsJobs(values);
   if (!runsJobsEverywhere) result = { ...result, workloadNamespaces: union(permitted, namespaces) };
+
+  // An empty list already watches these namespaces.
   const watched = scalarTextsAt(values, 'config', 'namespaces');
   if (watched.length > 0) result = withMembers(result, 'config', { namespaces: union(watched, namespaces) });
   return result;
 }
 
+/** Applies `--slack`. It replaces a sink of another type only if the user also sets `notifications.type`. */
 function withSlack(values: JsonObject, { slackUrl: url, given }: ValueFlags): JsonObject {
   if (url === undefined) return values;
   const type = textAt(values, 'notifications', 'type') ?? 'slack';
   const hasSink = textAt(values, 'notifications', 'url') || textAt(values, 'notifications', 'existingSecret');
-  if (hasSink && type !== 'slack' && !given.names('notifications.type'))
+  const replacesOtherType = hasSink && type !== 'slack';
+  if (replacesOtherType && !given.hasKey('notifications.type'))
     throw invalidOptions(
       `--slack would replace the sink of the type ${type}; to replace it, add --set notifications.type=slack, or list further sinks in config.notifications.sinks`,
     );
   return withMembers(values, 'notifications', { type: 'slack', url });
 }
 
-function withoutValue(values: JsonObject, [key = '', ...rest]: readonly string[]): JsonObject {
-  const { [key]: member, ...others } = values;
-  if (rest.length === 0) return others;
-  return isObject(member) ? { ...others, [key]: withoutValue(member, rest) } : values;
+/** Removes the value at a path such as ['backups', 'bucket'], if it exists. */
+function withoutValue(values: JsonObject, path: readonly string[]): JsonObject {
+  const [key = '', ...innerPath] = path;
+  const { [key]: child, ...siblings } = values;
+  if (innerPath.length === 0) return siblings;
+  if (!isObject(child)) return values;
+  return { ...siblings, [key]: withoutValue(child, innerPath) };
 }
 
-/** Whether the call or the release sets `health.podLogs`, also to false. */
+/** Whether the user's flags or the earlier values set `health.podLogs`, also to false. */
 export function setsPodLogs(earlier: JsonObject | undefined, given: GivenValues): boolean {
-  return given.names('health.podLogs') || typeof fieldAt(earlier, 'health', 'podLogs') === 'boolean';
+  return given.hasKey('health.podLogs') || typeof fieldAt(earlier, 'health', 'podLogs') === 'boolean';
 }
 
+/**
+ * Returns the earlier values with the flags applied. The removals of `--set KEY=null` come after `--jobs-in`, and can
+ * undo it.
+ */
 export function nextValues(earlier: JsonObject, flags: ValueFlags): JsonObject {
   const { bucket, jobsIn, given, podLogs } = flags;
   let values = withTrialEnded(earlier);
   values = withJobsIn(values, jobsIn);
-  values = given.removals.reduce(withoutValue, values);
+  for (const path of given.removals) values = withoutValue(values, path);
   values = withSlack(values, flags);
   if (podLogs !== undefined) values = withMembers(values, 'health', { podLogs });
-  return bucket === undefined ? values : withMembers(values, 'backups', { bucket });
+  if (bucket !== undefined) values = withMembers(values, 'backups', { bucket });
+  return values;
 }
 
 /**
@@ -110,13 +137,14 @@ export function nextValues(earlier: JsonObject, flags: ValueFlags): JsonObject {
 export function assertImageIsChosen(earlier: JsonObject, earlierVersion: string, flags: ValueFlags): void {
   const repository = textAt(earlier, 'image', 'repository');
   if (!repository || earlierVersion === VERSION) return;
-  if (['image.repository', 'image.tag', 'image.digest'].some(flags.given.names)) return;
+  if (['image.repository', 'image.tag', 'image.digest'].some(flags.given.hasKey)) return;
   throw rejected(
     `nothing was changed: the release runs your image ${repository}, which needs the version ${VERSION}; ` +
       `build and push it, and add --set ${imageSetting(earlier, repository)}, or add --set image.repository= to run without your own image`,
   );
 }
 
+/** The `--set` to suggest. It names the new image in the same way as the release names the old one. */
 function imageSetting(earlier: JsonObject, repository: string): string {
   if (textAt(earlier, 'image', 'digest')) return 'image.digest=DIGEST';
   return textAt(earlier, 'image', 'tag') ? `image.tag=${VERSION}` : `image.repository=${repository}`;

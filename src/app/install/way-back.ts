@@ -1,6 +1,10 @@
 /**
- * Builds the rollback or uninstall commands for a failed install, based on the current cluster state. `purpose` is the
- * opening of the advice, such as "to undo it". To hand back a schedule is to end its handover.
+ * Builds the commands that undo a failed or interrupted `install`, for the user to paste. It changes nothing itself.
+ * - If an earlier revision has worked, the advice is `helm rollback`, after the steps without which that would fail.
+ * - Otherwise it is `helm uninstall`. Handed-over schedules are suspended for their usual controller, so they would
+ *   never run again. The advice therefore first hands them back, which ends their handover.
+ *
+ * `purpose` is always the opening of the advice, such as "to undo it".
  */
 
 import { hasGaps, objectsIn } from '#app/load/list.ts';
@@ -36,20 +40,25 @@ function rollbackCommand(
   return commandText(cluster, 'helm', ['rollback', RELEASE, String(number), '-n', RELEASE, ...flags]);
 }
 
+/** Such as `configmap/minutehand` or `cronjob.batch/minutehand`. */
+function kubectlName({ kind, group, name }: ObjectKey): string {
+  const groupSuffix = group === '' ? '' : `.${group}`;
+  return `${kind.toLowerCase()}${groupSuffix}/${name}`;
+}
+
 function deletionCommands(cluster: ClusterChoice, keys: readonly ObjectKey[]): readonly string[] {
   const byNamespace = Map.groupBy(keys, ({ namespace }) => namespace);
   return [...byNamespace].map(([namespace, objects]) => {
-    const names = objects.map(
-      ({ kind, group, name }) => `${kind.toLowerCase()}${group && `.${group}`}/${name}`,
-    );
+    const names = objects.map(kubectlName);
     const scope = namespace === '' ? [] : ['-n', namespace];
     return commandText(cluster, 'kubectl', ['delete', ...names, '--ignore-not-found', ...scope]);
   });
 }
 
 /**
- * Helm 3 rejects a rollback if an object exists that the latest revision lacks, and a failed upgrade has not deleted such
- * objects. The rollback creates them again.
+ * The objects to delete before a rollback under Helm 3. Suppose that revision 1 has a Role, and the upgrade to
+ * revision 2 drops it, but fails before deleting it. Helm 3 then rejects the rollback, because the Role exists and
+ * revision 2 lacks it. Deleting it is safe, because the rollback creates it again.
  */
 async function findRollbackObstacles(
   { helm }: InstallSession,
@@ -138,7 +147,9 @@ async function uninstallAdvice(
   ];
 }
 
-/** An API error while building the advice must not hide the original failure. */
+/**
+ * Falls back to the `plain` command if the cluster cannot be read, so that this error does not hide the original one.
+ */
 async function adviceOrPlain(plain: string, advice: Promise<readonly string[]>): Promise<readonly string[]> {
   try {
     return await advice;
@@ -169,7 +180,10 @@ export function undoAdvice(
   return adviceOrPlain(plain, rollbackAdvice(session, purpose, earlier, latest));
 }
 
-/** Helm compares an upgrade with the last deployed revision, so it keeps what only a failed one has created, such as a role. */
+/**
+ * Warns about objects that only a failed upgrade has created, such as a role. Helm compares the next upgrade with the
+ * last deployed revision, so it never deletes them.
+ */
 export async function leftoverWarnings(
   { helm, cluster, earlier }: InstallSession,
   nextManifest: string,
@@ -184,6 +198,7 @@ export async function leftoverWarnings(
   return [notice(`${problem}; to remove them after this change, run ${command}`, 'warning')];
 }
 
+/** Throws, with advice, if a Helm operation on the release is in progress or was interrupted. */
 export async function assertIsNotChanging(session: InstallSession): Promise<void> {
   const latest = session.earlier?.latest;
   if (latest === undefined || !isChanging(latest)) return;

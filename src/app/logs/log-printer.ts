@@ -1,6 +1,13 @@
 /**
- * Reads the logs of a run's containers to their ends, and passes on their lines. An attempt is one start of a
- * container: each restart begins a new one, with its own log.
+ * Passes the log lines of a run's containers to `onLines`, and reports the logs that cannot be read. run-log.ts polls
+ * the run's pods, calls `print` for each started container in every poll, and calls `finish` at the end.
+ *
+ * An attempt is one start of a container. Each restart begins a new attempt, with its own log. With `--follow`, one
+ * attempt takes several requests:
+ * 1. While the container runs, a request streams its log in the background.
+ * 2. If that stream ends, the next poll sends another request, which continues after the last line.
+ * 3. Once the container has ended, a request without `follow` reads the rest. Only this one proves that the log is
+ *    complete, because the kubelet or a proxy may end a stream early and without an error.
  */
 
 import type { Session } from '#app/load/session.ts';
@@ -32,17 +39,48 @@ export type LogOptions = Optional<{
   onLines: (lines: readonly LogLine[]) => unknown;
 }>;
 
-/** The progress in the log of one attempt, which can take several requests. */
-interface Reading {
+export interface LogPrinter {
+  /**
+   * Prints the lines of this attempt that have not been printed yet. It returns at once if it follows a running
+   * container, because other containers may run at the same time.
+   */
+  readonly print: (log: AttemptLog, label: string, tail: number | undefined) => Promise<void>;
+  /** Waits up to `waitMs` for the logs to end, and then cancels the requests. Throws if `onLines` has thrown. */
+  readonly finish: (waitMs: number) => Promise<void>;
+  /** A message for each log that could not be read. */
+  readonly problems: readonly string[];
+  /** Whether `print` has been called. */
+  readonly hasStarted: () => boolean;
+  readonly lineCount: () => number;
+  /** Whether polling should stop, because the requests were cancelled or the user may not read logs. */
+  readonly isAtEnd: () => boolean;
+}
+
+/** The progress in the log of one attempt. */
+interface Attempt {
   readonly log: AttemptLog;
   readonly reader: LogReader;
-  /** Settles when the latest request has ended. */
-  done: Promise<void>;
-  isRequestOpen: boolean;
-  /** No further request can give a line. */
-  isFinal: boolean;
+  /** `idle`: between two requests. `requesting`: a request is open. `finished`: another request would give no line. */
+  phase: 'idle' | 'requesting' | 'finished';
+  /** Settles when the latest request of `print` has ended. */
+  request: Promise<void>;
   /** The result of the latest request that has ended. */
-  result?: LogResult;
+  lastResult?: LogResult;
+}
+
+/** The state that the functions of one printer share. */
+interface PrinterState {
+  readonly session: Session;
+  readonly options: LogOptions;
+  readonly showNotice: (notice: Notice) => void;
+  /** Cancels all open requests. */
+  readonly cancel: AbortController;
+  /** The latest attempt of each container, by pod and container. */
+  readonly attempts: Map<string, Attempt>;
+  readonly problems: string[];
+  lineCount: number;
+  /** The first log in which a secret was masked. */
+  firstMasked?: AttemptLog;
 }
 
 export function kubectlLogs({ namespace, pod, container, isPrevious }: AttemptLog): string {
@@ -68,119 +106,150 @@ function problemText(attempt: AttemptLog, result: LogResult): string | undefined
   }
 }
 
-export type LogPrinter = ReturnType<typeof logPrinter>;
+function isCancelled({ cancel, session }: PrinterState): boolean {
+  return cancel.signal.aborted || session.ports.isStopped();
+}
 
-/** @param say shows a notice, unless it has been shown */
-export function logPrinter({ store, ports }: Session, options: LogOptions, say: (notice: Notice) => void) {
-  /** The latest attempt of each container, by pod and container. */
-  const readings = new Map<string, Reading>();
-  const cancel = new AbortController();
-  const problems: string[] = [];
-  let firstMasked: AttemptLog | undefined;
-  let lineCount = 0;
+function newAttempt(
+  state: PrinterState,
+  log: AttemptLog,
+  label: string,
+  tail: number | undefined,
+  previous: Attempt | undefined,
+): Attempt {
+  const { session, options, cancel } = state;
+  const { pod, container } = log;
+  const emit = async (texts: readonly string[]): Promise<void> => {
+    if (session.ports.isStopped()) cancel.abort();
+    if (texts.some((text) => text.includes(MASKED))) state.firstMasked ??= log;
+    state.lineCount += texts.length;
+    if (texts.length > 0) await options.onLines?.(texts.map((text) => ({ pod, container, label, text })));
+  };
+  const reader = logReader({
+    store: session.store,
+    signal: cancel.signal,
+    tail,
+    earlier: previous?.reader,
+    emit,
+  });
+  return { log, reader, phase: 'idle', request: Promise.resolve() };
+}
 
-  const isCancelled = (): boolean => cancel.signal.aborted || ports.isStopped();
-
-  function startReading(
-    log: AttemptLog,
-    label: string,
-    tail: number | undefined,
-    earlier?: Reading,
-  ): Reading {
-    const { pod, container } = log;
-    const emit = async (texts: readonly string[]): Promise<void> => {
-      if (ports.isStopped()) cancel.abort();
-      if (texts.some((text) => text.includes(MASKED))) firstMasked ??= log;
-      lineCount += texts.length;
-      if (texts.length > 0) await options.onLines?.(texts.map((text) => ({ pod, container, label, text })));
-    };
-    const reader = logReader({ store, signal: cancel.signal, tail, earlier: earlier?.reader, emit });
-    return { log, reader, done: Promise.resolve(), isRequestOpen: false, isFinal: false };
+function reportProblem(state: PrinterState, log: AttemptLog, result: LogResult, follow: boolean): void {
+  const problem = problemText(log, result);
+  if (problem === undefined || isCancelled(state)) return;
+  if (follow && result.state === 'failed') {
+    state.showNotice(notice(`${logText(log)} was interrupted, and is read again: ${result.message}`));
+    return;
   }
+  state.problems.push(problem);
+  state.showNotice(notice(problem, 'warning'));
+}
 
-  function report(log: AttemptLog, result: LogResult, follow: boolean): void {
-    const problem = problemText(log, result);
-    if (problem === undefined || isCancelled()) return;
-    if (follow && result.state === 'failed') {
-      say(notice(`${logText(log)} was interrupted, and is read again: ${result.message}`));
-      return;
-    }
-    problems.push(problem);
-    say(notice(problem, 'warning'));
-  }
+/** Sends one request for the attempt's log. `follow` makes this request a stream. */
+async function sendRequest(
+  state: PrinterState,
+  attempt: Attempt,
+  log: AttemptLog,
+  follow: boolean,
+): Promise<void> {
+  const wasReadToEnd = attempt.lastResult?.state === 'read';
+  attempt.phase = 'requesting';
+  const result = await attempt.reader.read(log, follow);
+  attempt.lastResult = result;
 
-  /** The kubelet or a proxy may end a followed log early and without an error, so only a plain read is final. */
-  async function read(reading: Reading, log: AttemptLog, follow: boolean): Promise<void> {
-    const hadEnded = reading.result?.state === 'read';
-    reading.isRequestOpen = true;
-    const result = await reading.reader.read(log, follow);
-    const mayHaveMore = result.state === 'failed' || (result.state === 'read' && follow);
-    reading.result = result;
-    reading.isRequestOpen = false;
-    reading.isFinal = !options.follow || !mayHaveMore;
-    if (reading.isFinal) await reading.reader.close();
-    // With ttlSecondsAfterFinished: 0, the pod is removed just after its log has ended. That is no problem.
-    const wasRemovedAfterEnd = hadEnded && result.state === 'gone';
-    if (!wasRemovedAfterEnd) report(log, result, follow);
-  }
+  const mayHaveMoreLines = result.state === 'failed' || (result.state === 'read' && follow);
+  // Without --follow, each log gets only one request.
+  attempt.phase = state.options.follow && mayHaveMoreLines ? 'idle' : 'finished';
+  if (attempt.phase === 'finished') await attempt.reader.close();
 
-  /** Reads the rest for the last time. */
-  async function complete(reading: Reading, log: AttemptLog): Promise<void> {
-    await reading.done;
-    if (!reading.isFinal && !isCancelled()) await read(reading, log, false);
-    await reading.reader.close();
-  }
+  // With ttlSecondsAfterFinished: 0, the pod is removed just after its log has ended. No line is lost then.
+  const wasRemovedAfterEnd = wasReadToEnd && result.state === 'gone';
+  if (!wasRemovedAfterEnd) reportProblem(state, log, result, follow);
+}
 
-  /** Completes the container's earlier attempt before it starts another. */
-  async function findOrStartReading(
-    log: AttemptLog,
-    label: string,
-    tail: number | undefined,
-  ): Promise<Reading> {
-    const id = `${log.pod} ${log.container}`;
-    const known = readings.get(id);
-    if (known?.log.restarts === log.restarts) return known;
-    // The container has restarted while a request is open. That request either ends soon, or was sent after the restart
-    // and already streams the new attempt. A later poll starts the new reading.
-    if (known?.isRequestOpen && log.isRunning) return known;
-    if (known !== undefined) await complete(known, { ...known.log, isPrevious: true });
-    const reading = startReading(log, label, tail, known);
-    readings.set(id, reading);
-    return reading;
-  }
+/** Waits for the open request, and then sends a last one if the log may have more lines. */
+async function readRest(state: PrinterState, attempt: Attempt, log: AttemptLog): Promise<void> {
+  await attempt.request;
+  if (attempt.phase !== 'finished' && !isCancelled(state)) await sendRequest(state, attempt, log, false);
+  await attempt.reader.close();
+}
 
-  /** Returns at once if it follows a running container, because others may run at the same time. */
-  async function print(log: AttemptLog, label: string, tail: number | undefined): Promise<void> {
-    const reading = await findOrStartReading(log, label, tail);
-    const isStillOnEarlierAttempt = reading.log.restarts !== log.restarts;
-    if (isStillOnEarlierAttempt) return;
-    // The lines of a container that has ended come before those of the next.
-    if (!log.isRunning) await reading.done;
-    if (reading.isRequestOpen || reading.isFinal) return;
-    const follow = options.follow === true && log.isRunning;
-    reading.done = read(reading, log, follow);
-    // `finish` awaits this promise again, and throws its error.
-    if (follow) reading.done.catch(() => cancel.abort());
-    else await reading.done;
-  }
+/**
+ * Returns the attempt that `log` belongs to. After a restart, it first reads the rest of the previous attempt. It returns
+ * undefined if the new attempt must wait for a later poll.
+ */
+async function findOrStartAttempt(
+  state: PrinterState,
+  log: AttemptLog,
+  label: string,
+  tail: number | undefined,
+): Promise<Attempt | undefined> {
+  const id = `${log.pod} ${log.container}`;
+  const known = state.attempts.get(id);
+  if (known?.log.restarts === log.restarts) return known;
+  // The container has restarted while a request is open. That request either ends soon, or was sent after the restart
+  // and already streams the new attempt. Waiting for it could therefore block the other containers.
+  if (known?.phase === 'requesting' && log.isRunning) return undefined;
+  if (known !== undefined) await readRest(state, known, { ...known.log, isPrevious: true });
+  const attempt = newAttempt(state, log, label, tail, known);
+  state.attempts.set(id, attempt);
+  return attempt;
+}
 
-  /** Waits this long for the open logs to end, and then closes them. Throws if `onLines` has thrown. */
-  async function finish(waitMs: number): Promise<void> {
-    const timer = setTimeout(() => cancel.abort(), waitMs);
-    const endings = [...readings.values()].map((reading) => complete(reading, reading.log));
-    await Promise.all(endings).finally(() => clearTimeout(timer));
-    if (firstMasked === undefined) return;
-    say(notice(`values that look like secrets are masked; to see them: ${kubectlLogs(firstMasked)}`));
-  }
+async function print(
+  state: PrinterState,
+  log: AttemptLog,
+  label: string,
+  tail: number | undefined,
+): Promise<void> {
+  const attempt = await findOrStartAttempt(state, log, label, tail);
+  if (attempt === undefined) return;
+  // The lines of a container that has ended come before those of the next.
+  if (!log.isRunning) await attempt.request;
+  if (attempt.phase !== 'idle') return;
+  const follow = state.options.follow === true && log.isRunning;
+  attempt.request = sendRequest(state, attempt, log, follow);
+  // A stream runs in the background. If it throws, all requests stop, and `finish` throws the error.
+  if (follow) attempt.request.catch(() => state.cancel.abort());
+  else await attempt.request;
+}
 
+async function finish(state: PrinterState, waitMs: number): Promise<void> {
+  const timer = setTimeout(() => state.cancel.abort(), waitMs);
+  const endings = [...state.attempts.values()].map((attempt) => readRest(state, attempt, attempt.log));
+  await Promise.all(endings).finally(() => clearTimeout(timer));
+  if (state.firstMasked === undefined) return;
+  const command = kubectlLogs(state.firstMasked);
+  state.showNotice(notice(`values that look like secrets are masked; to see them: ${command}`));
+}
+
+function isAtEnd({ cancel, attempts }: PrinterState): boolean {
+  const isForbidden = [...attempts.values()].some(({ lastResult }) => lastResult?.state === 'forbidden');
+  return cancel.signal.aborted || isForbidden;
+}
+
+/** @param showNotice must drop repeated notices, because each poll can produce the same one */
+export function logPrinter(
+  session: Session,
+  options: LogOptions,
+  showNotice: (notice: Notice) => void,
+): LogPrinter {
+  const state: PrinterState = {
+    session,
+    options,
+    showNotice,
+    cancel: new AbortController(),
+    attempts: new Map(),
+    problems: [],
+    lineCount: 0,
+  };
   return {
-    print,
-    finish,
-    problems,
-    hasStarted: () => readings.size > 0,
-    lineCount: () => lineCount,
-    /** No further line can be shown. */
-    isAtEnd: () =>
-      cancel.signal.aborted || [...readings.values()].some(({ result }) => result?.state === 'forbidden'),
+    print: (log, label, tail) => print(state, log, label, tail),
+    finish: (waitMs) => finish(state, waitMs),
+    problems: state.problems,
+    hasStarted: () => state.attempts.size > 0,
+    lineCount: () => state.lineCount,
+    isAtEnd: () => isAtEnd(state),
   };
 }

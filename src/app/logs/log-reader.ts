@@ -1,6 +1,10 @@
 /**
- * Reads the log of one attempt of a container, which lasts from one start to the next restart. Each request continues
- * where the last one has ended, which a cursor remembers.
+ * Reads the log of one attempt of a container for log-printer.ts, and masks the secrets in it. An attempt lasts from
+ * one start of the container to the next restart.
+ *
+ * A connection can break, so `read` may be called several times. If the first call ends with a line of 03:00:07, the
+ * second requests the log since 03:00:06. The cursor (log-cursor.ts) provides that time, and drops the lines that come
+ * twice.
  */
 
 import { lineMasker } from '#core/mask/log-lines.ts';
@@ -21,7 +25,7 @@ export interface LogReaderOptions {
 
 export interface LogReader {
   readonly cursor: LogCursor;
-  /** An error that the kubelet appends to the log is a failure. */
+  /** Sends the new lines to `emit`. If the kubelet appends its own error to the log, the result is `failed`. */
   readonly read: (log: AttemptLog, follow: boolean) => Promise<LogResult>;
   /**
    * Passes on a last line that has no line end. `read` holds it back, because a later request may bring the rest of it.
@@ -31,60 +35,96 @@ export interface LogReader {
 
 type LogPart = Pick<LogRequest, 'tailLines' | 'follow'>;
 
-/** A request just after a restart gets the new attempt's lines, so that attempt must not start from the beginning. */
+/**
+ * A new attempt takes over the previous attempt's cursor, if that has a timestamp. A request for the previous attempt
+ * that was sent just after the restart has already printed lines of the new one, and a new cursor would repeat them.
+ */
 function cursorAfter(earlier: LogReader | undefined): LogCursor {
   return earlier?.cursor.resumeAt() === undefined ? logCursor() : earlier.cursor;
 }
 
-export function logReader({ store, signal, tail, earlier, emit }: LogReaderOptions): LogReader {
-  const cursor = cursorAfter(earlier);
-  const mask = lineMasker();
-  /** `tail` applies only until a request has fixed where the output starts. Later ones continue from the cursor. */
-  let pendingTail = tail;
-  /** The text after the last line end, unmasked. */
-  let unfinishedLine: string | undefined;
+/** What a reader remembers between its requests. */
+interface ReaderState {
+  readonly options: LogReaderOptions;
+  readonly cursor: LogCursor;
+  readonly mask: (line: string) => string;
+  /** The value of `--tail`, until a request has fixed where the output starts. Later requests continue from the cursor. */
+  pendingTail: number | undefined;
+  /** The text after the last line end, unmasked. `close` emits it, unless a later request completes the line. */
+  unfinishedLine: string | undefined;
+}
 
-  async function request(log: AttemptLog, part: LogPart, onLines: typeof emit): Promise<LogResult> {
-    const pass = cursor.startPass();
-    const onPiece = (piece: string): Promise<void> => {
-      const lines = pass.push(piece);
-      if (lines.length > 0) unfinishedLine = undefined;
-      return onLines(lines.map(mask));
-    };
-    const answer = await store.streamLog?.(log, { ...part, since: cursor.resumeAt(), signal, onPiece });
-    const result = answer ?? { state: 'gone' };
-    // The text after the last line end is a cut line of the container, or an error that the kubelet has appended.
-    const rest = pass.rest();
-    // A request for 0 lines is always empty, so it says nothing about the log.
-    const isEmpty = result.state === 'read' && part.tailLines !== 0 && rest?.source !== 'container';
-    if (cursor.hasLines() || isEmpty) pendingTail = undefined;
-    if (result.state !== 'read') {
-      // A broken connection can end within a timestamp.
-      if (rest?.source === 'container') unfinishedLine = rest.text;
-      return result;
-    }
-    if (rest?.source === 'kubelet') return { state: 'failed', message: lineMasker()(rest.text) };
-    unfinishedLine = rest?.text;
+/** Sends one request, and passes its new, complete lines to `onLines`. */
+async function request(
+  state: ReaderState,
+  log: AttemptLog,
+  part: LogPart,
+  onLines: LogReaderOptions['emit'],
+): Promise<LogResult> {
+  const { store, signal } = state.options;
+  const { cursor } = state;
+  const response = cursor.startPass();
+  const onPiece = (piece: string): Promise<void> => {
+    const lines = response.push(piece);
+    if (lines.length > 0) state.unfinishedLine = undefined;
+    return onLines(lines.map(state.mask));
+  };
+  const streamed = await store.streamLog?.(log, { ...part, since: cursor.resumeAt(), signal, onPiece });
+  // Only a cluster's store has `streamLog`.
+  const result = streamed ?? { state: 'gone' };
+
+  // The text after the last line end is an unfinished line of the container, or an error that the kubelet has appended.
+  const rest = response.rest();
+  const endsWithinLine = rest?.source === 'container';
+  // The start of the output is fixed by its first line, or by a response that shows an empty log. In an empty log, all
+  // later lines are new, so `--tail` must not cut them. A request for 0 lines is always empty, and so proves nothing.
+  const isLogEmpty = !cursor.hasLines() && !endsWithinLine && result.state === 'read' && part.tailLines !== 0;
+  if (cursor.hasLines() || isLogEmpty) state.pendingTail = undefined;
+
+  if (result.state !== 'read') {
+    // Any other rest is dropped, because a broken connection can end within a timestamp.
+    if (endsWithinLine) state.unfinishedLine = rest.text;
     return result;
   }
-
-  /** Finds the end of the log, without passing on its last line. */
-  async function skipToEnd(log: AttemptLog): Promise<void> {
-    await request(log, { tailLines: 1, follow: false }, async () => {});
-    unfinishedLine = undefined;
+  if (rest?.source === 'kubelet') {
+    // The error is no part of the log, so it gets its own masker: `state.mask` depends on the earlier lines.
+    const maskError = lineMasker();
+    return { state: 'failed', message: maskError(rest.text) };
   }
+  state.unfinishedLine = rest?.text;
+  return result;
+}
 
-  async function read(log: AttemptLog, follow: boolean): Promise<LogResult> {
-    // With --tail 0 --follow, the cursor needs a position, so that a repeated request misses no line.
-    if (follow && pendingTail === 0) await skipToEnd(log);
-    return request(log, { tailLines: pendingTail, follow }, emit);
-  }
+/** Moves the cursor to the end of the log, by reading the last line and discarding it. */
+async function skipToEnd(state: ReaderState, log: AttemptLog): Promise<void> {
+  await request(state, log, { tailLines: 1, follow: false }, async () => {});
+  state.unfinishedLine = undefined;
+}
 
-  async function close(): Promise<void> {
-    const texts = unfinishedLine === undefined ? [] : [mask(unfinishedLine)];
-    unfinishedLine = undefined;
-    await emit(texts);
-  }
+async function read(state: ReaderState, log: AttemptLog, follow: boolean): Promise<LogResult> {
+  // With --tail 0 --follow, the cursor needs a position. Otherwise a second request would again start at the end of the
+  // log, and miss the lines since the first one broke.
+  if (follow && state.pendingTail === 0) await skipToEnd(state, log);
+  return request(state, log, { tailLines: state.pendingTail, follow }, state.options.emit);
+}
 
-  return { cursor, read, close };
+async function close(state: ReaderState): Promise<void> {
+  const texts = state.unfinishedLine === undefined ? [] : [state.mask(state.unfinishedLine)];
+  state.unfinishedLine = undefined;
+  await state.options.emit(texts);
+}
+
+export function logReader(options: LogReaderOptions): LogReader {
+  const state: ReaderState = {
+    options,
+    cursor: cursorAfter(options.earlier),
+    mask: lineMasker(),
+    pendingTail: options.tail,
+    unfinishedLine: undefined,
+  };
+  return {
+    cursor: state.cursor,
+    read: (log, follow) => read(state, log, follow),
+    close: () => close(state),
+  };
 }

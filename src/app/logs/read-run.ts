@@ -1,4 +1,7 @@
-/** Reads the Job and the pods of one run, and says why they have no log. */
+/**
+ * Reads the Job and the pods of one run for each poll of run-log.ts, and explains why they have no log. A CronJob's
+ * run is itself the Job. A Plan's run is a BackupJob, which has a separate Job.
+ */
 
 import { lookUp, objectsIn } from '#app/load/list.ts';
 import type { Session } from '#app/load/session.ts';
@@ -45,7 +48,10 @@ function readNamed(session: Session, type: ResourceType, { metadata }: KubeObjec
   return lookUp(session, { type, namespace: metadata.namespace ?? '', name });
 }
 
-/** Reads the pods last, so that they are complete if the run is over. */
+/**
+ * Reads the run again, and falls back to `known` if that fails. It reads the pods last, so that they are complete if
+ * the run is over.
+ */
 export async function readRunState(
   session: Session,
   kind: ScheduleKind,
@@ -76,6 +82,7 @@ export async function readRunState(
   };
 }
 
+/** Says how far the run has got: to a pod, to a Job, or to neither. */
 function stageText({ run, job, jobName, pods, isOver, isDeleted }: RunState): string {
   const last = pods.at(-1)?.metadata.name;
   if (last !== undefined) return `its pod ${last} ${isOver ? 'never started' : 'has not started'}`;

@@ -1,4 +1,8 @@
-/** Shows the log of one run: that of each container of each pod, in the order in which they started. */
+/**
+ * Shows the log of one run, for `logs` and `run --follow`: that of each container of each pod, in the order in which
+ * they started. This file polls the pods and chooses the logs, and log-printer.ts reads them. An attempt is one start
+ * of a container.
+ */
 
 import type { Session } from '#app/load/session.ts';
 import { announceNotices, POLL_MS, progressReporter } from '#app/manual/wait.ts';
@@ -29,17 +33,18 @@ export interface RunLog {
 interface Viewer {
   readonly options: LogOptions;
   readonly printer: LogPrinter;
-  readonly say: (notice: Notice) => void;
+  /** Shows a notice, unless the same message has been shown. */
+  readonly showOnce: (notice: Notice) => void;
   /** The names of the pods that are left out. */
   readonly hidden: Set<string>;
 }
 
 /** Returns a function that shows each notice once, although every poll repeats it. */
-function noticeWriter(session: Session): Viewer['say'] {
-  const said = new Set<string>();
+function noticeWriter(session: Session): Viewer['showOnce'] {
+  const shown = new Set<string>();
   return (one) => {
-    if (!said.has(one.message)) session.notices.push(one);
-    said.add(one.message);
+    if (!shown.has(one.message)) session.notices.push(one);
+    shown.add(one.message);
     announceNotices(session);
   };
 }
@@ -48,12 +53,13 @@ function logsOf(pod: KubeObject, { container }: LogOptions): readonly AttemptLog
   return attemptLogs(pod).filter((log) => container === undefined || log.container === container);
 }
 
-function hide({ hidden, say }: Viewer, pods: readonly KubeObject[], noun: string): void {
+/** Leaves out these pods, and says how to see them. `noun` describes them in that notice. */
+function hide({ hidden, showOnce }: Viewer, pods: readonly KubeObject[], noun: string): void {
   const last = pods.at(-1)?.metadata;
   if (last === undefined) return;
   for (const { metadata } of pods) hidden.add(metadata.name);
   const command = shell`kubectl logs -n ${last.namespace ?? ''} ${last.name} --all-containers`;
-  say(notice(`leaving out ${plural(pods.length, noun)}; to see the last one: ${command}`));
+  showOnce(notice(`leaving out ${plural(pods.length, noun)}; to see the last one: ${command}`));
 }
 
 /** Leaves out the failed pods that have been retried, and the oldest of very many. */
@@ -70,7 +76,10 @@ function hideEarlierPods(viewer: Viewer, { pods }: RunState): void {
 function labelOf(log: AttemptLog, pod: KubeObject, { job }: RunState, { container }: LogOptions): string {
   const isParallel = ['parallelism', 'completions'].some((field) => Number(memberAt(job?.spec, field)) > 1);
   const showsSeveralContainers = container === undefined && containerNames(pod.spec).length > 1;
-  return [...(isParallel ? [log.pod] : []), ...(showsSeveralContainers ? [log.container] : [])].join('/');
+  const parts: string[] = [];
+  if (isParallel) parts.push(log.pod);
+  if (showsSeveralContainers) parts.push(log.container);
+  return parts.join('/');
 }
 
 function hasRunningContainer(pod: KubeObject): boolean {
@@ -78,8 +87,8 @@ function hasRunningContainer(pod: KubeObject): boolean {
 }
 
 /**
- * Whether no container runs and one has yet to start, as during an image pull. The command then reports why it is
- * silent. It does not after a pod's last container, because the result of the run follows.
+ * Whether no container runs and one has yet to start, as during an image pull. The command then reports what it waits
+ * for.
  */
 function awaitsContainer({ pods }: RunState): boolean {
   const latest = pods.at(-1);
@@ -95,12 +104,13 @@ async function printPod(
   pod: KubeObject,
   tail: number | undefined,
 ): Promise<void> {
-  const { options, printer, say } = viewer;
+  const { options, printer, showOnce } = viewer;
   for (const log of logsOf(pod, options)) {
     if (printer.isAtEnd()) return;
     const label = labelOf(log, pod, state, options);
-    if (state.pods.length > 1 && !label.startsWith(log.pod)) say(notice(`the log of the pod ${log.pod}:`));
-    if (log.restarts > 0) say(notice(restartText(log)));
+    if (state.pods.length > 1 && !label.startsWith(log.pod))
+      showOnce(notice(`the log of the pod ${log.pod}:`));
+    if (log.restarts > 0) showOnce(notice(restartText(log)));
     await printer.print(log, label, tail);
   }
 }
@@ -118,6 +128,7 @@ function restartText(log: AttemptLog): string {
   return `${text}; to see its previous attempt: ${kubectlLogs({ ...log, isPrevious: true })}`;
 }
 
+/** Explains why no line was printed. Undefined if one was, or if `--tail 0` asked for none. */
 async function whyNoLine(session: Session, { printer, options }: Viewer, state: RunState) {
   const wantsNoOldLines = options.tail === 0 && printer.hasStarted();
   if (printer.lineCount() > 0 || wantsNoOldLines) return undefined;
@@ -138,9 +149,9 @@ export async function showRunLog(
   options: LogOptions,
   seconds = Infinity,
 ): Promise<RunLog> {
-  const say = noticeWriter(session);
-  const printer = logPrinter(session, options, say);
-  const viewer = { options, printer, say, hidden: new Set<string>() };
+  const showOnce = noticeWriter(session);
+  const printer = logPrinter(session, options, showOnce);
+  const viewer = { options, printer, showOnce, hidden: new Set<string>() };
   const report = progressReporter(session);
   const end = performance.now() + seconds * 1000;
   const continues = ({ isOver }: RunState): boolean =>
@@ -153,7 +164,7 @@ export async function showRunLog(
   let state = await readRunState(session, kind, run);
   hideEarlierPods(viewer, state);
   await printNewLogs(viewer, state, options.tail);
-  // Pods that cannot be read at first are most likely forbidden. Later, it is a passing failure.
+  // If the first list of pods fails, a permission is probably missing, so polling is useless. A later failure is retried.
   const canFollow = state.unread === undefined;
   while (canFollow && continues(state)) {
     if (awaitsContainer(state)) await report(state.run);
@@ -165,6 +176,6 @@ export async function showRunLog(
 
   const reason = session.ports.isStopped() ? undefined : await whyNoLine(session, viewer, state);
   if (reason !== undefined && printer.problems.length === 0)
-    say(notice(`${keyText(keyOf(run))} has no log: ${reason}`));
+    showOnce(notice(`${keyText(keyOf(run))} has no log: ${reason}`));
   return { run: state.run, reason };
 }

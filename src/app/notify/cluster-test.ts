@@ -1,4 +1,8 @@
-/** Sends a test message from a Job in the cluster, and finds the cause for each sink that did not get it. */
+/**
+ * Tests an installation's sinks, for `install` and `notify test --in-cluster`. Only the cluster has their URLs, so the
+ * message comes from a Job that copies the tick's pod. That pod runs `minutehand notify test`, which prints one line
+ * for each sink. If the Job fails, this file turns those lines into an error with advice for each sink.
+ */
 
 import type { SinkSettings } from '#app/config/config.ts';
 import type { FoundInstallation } from '#app/load/installation.ts';
@@ -15,10 +19,16 @@ import type { SinkResult } from './send-test.ts';
 import { testJobOf } from './test-job.ts';
 import { urlSecret } from './url-source.ts';
 
+/**
+ * The result of a test. It has one of three forms:
+ * - The Job was admitted: each sink has its own result.
+ * - The cluster has rejected the Job or its pod: `admitted` is false.
+ * - No Job could be built, for example without a CronJob to copy: `unstarted` is set, and `admitted` is true.
+ *
+ * In the last two, no URL was tried, and all sinks have the same error.
+ */
 export interface ClusterTest {
-  /** False if the cluster has rejected the Job or its pod. The errors then say nothing about the sinks. */
   readonly admitted: boolean;
-  /** Set if the test failed before it had a Job, so no URL was tried. */
   readonly unstarted?: true;
   readonly sinks: readonly SinkResult[];
 }
@@ -44,8 +54,8 @@ const ADVICE: readonly (readonly [error: RegExp, advice: string])[] = [
 ];
 
 function withAdvice(error: string): string {
-  const [, advice] = ADVICE.find(([pattern]) => pattern.test(error)) ?? [];
-  return advice === undefined ? error : `${error}; ${advice}`;
+  for (const [pattern, advice] of ADVICE) if (pattern.test(error)) return `${error}; ${advice}`;
+  return error;
 }
 
 /**
@@ -64,8 +74,9 @@ async function secretProblem(
   const read = await store.get(SECRET, keyIn(SECRET, namespace, source.name));
   if (read.state === 'missing')
     return `${secret} does not exist; create it with the URL in the key ${source.key}`;
-  if (read.state === 'failed' || textAt(read.object['data'] as Json, source.key)) return undefined;
-  return `${secret} has no URL in the key ${source.key}; add it`;
+  if (read.state === 'failed') return undefined;
+  const hasUrl = Boolean(textAt(read.object['data'] as Json, source.key));
+  return hasUrl ? undefined : `${secret} has no URL in the key ${source.key}; add it`;
 }
 
 /** Why the sink did not get the message, or null if it did. */
@@ -77,12 +88,15 @@ async function errorOf(
 ): Promise<string | null> {
   if (outcome.state === 'succeeded') return null;
   if (outcome.state === 'rejected') return `the cluster did not admit the test: ${excerpt(outcome.cause)}`;
-  const reported = readDeliveryError(outcome.output, sink);
-  // The Job also fails if only another sink has failed.
-  if (reported === null) return null;
-  const ofSecret = await secretProblem(store, sink, cronJob);
-  if (ofSecret !== undefined) return ofSecret;
-  return reported === undefined ? outcome.cause : withAdvice(excerpt(reported));
+  // The Job fails if any sink fails, so its output may still show that this sink got the message.
+  const deliveryError = readDeliveryError(outcome.output, sink);
+  const wasSent = deliveryError === null;
+  if (wasSent) return null;
+  const secretError = await secretProblem(store, sink, cronJob);
+  if (secretError !== undefined) return secretError;
+  // The output has no line for this sink, for example because the image could not be pulled.
+  if (deliveryError === undefined) return outcome.cause;
+  return withAdvice(excerpt(deliveryError));
 }
 
 /** The result of a test that failed before it had a Job. `admitted` is true, because the cluster has rejected nothing. */
@@ -90,30 +104,41 @@ export function unstartedTest(sinks: readonly SinkSettings[], error: string): Cl
   return { admitted: true, unstarted: true, sinks: sinks.map(({ name, type }) => ({ name, type, error })) };
 }
 
+/** A suffix for the Job's name, so that concurrent tests do not collide. `holder` identifies this process. */
 async function uniqueSuffix({ ports }: TestHost): Promise<string> {
-  const call = `${await ports.holder()} ${ports.clock()}`;
-  return fnv1a32(call);
+  const processAndTime = `${await ports.holder()} ${ports.clock()}`;
+  return fnv1a32(processAndTime);
 }
 
-/** Only these sinks get the message. It needs the installation's CronJob, and no Helm release. */
+/**
+ * The names for the pod's `--sink` flags. To test all sinks, it passes none, because the pod may run a release before
+ * 0.10.0, which takes only one `--sink`.
+ */
+function sinkFlagNames({ config }: FoundInstallation, sinks: readonly SinkSettings[]): readonly string[] {
+  const names = sinks.map(({ name }) => name);
+  const testsAllSinks = config.notifications?.sinks?.every(({ name }) => names.includes(name));
+  return testsAllSinks ? [] : names;
+}
+
+/** Sends the test message to `sinks`. It needs the installation's CronJob, and no Helm release. */
 export async function testInCluster(
   host: TestHost,
-  { name: id, cronJob, config }: FoundInstallation,
+  installation: FoundInstallation,
   sinks: readonly SinkSettings[],
   waitSeconds: number,
 ): Promise<ClusterTest> {
+  const { cronJob } = installation;
   if (cronJob === undefined)
-    return unstartedTest(sinks, `the CronJob of ${id} was not found; name its namespace with -n`);
-  // Without --sink, the pod tests all sinks. That also works with a release before 0.10.0, which takes only one --sink.
-  const testsAllSinks = config.notifications?.sinks?.every((one) =>
-    sinks.some(({ name }) => name === one.name),
-  );
-  const names = testsAllSinks ? [] : sinks.map(({ name }) => name);
+    return unstartedTest(
+      sinks,
+      `the CronJob of ${installation.name} was not found; name its namespace with -n`,
+    );
+  const names = sinkFlagNames(installation, sinks);
   const job = testJobOf(cronJob, { suffix: await uniqueSuffix(host), names, waitSeconds });
   if (job === undefined)
     return unstartedTest(
       sinks,
-      `the CronJob of ${id} must start minutehand directly, with --config in its args`,
+      `the CronJob of ${installation.name} must start minutehand directly, with --config in its args`,
     );
   const outcome = await runTestJob(host, job, waitSeconds);
   const results = sinks.map(async (sink) => {

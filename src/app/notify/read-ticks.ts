@@ -1,6 +1,7 @@
 /**
- * Reads from the ticks' Leases when ticks began, last completed and were missing, for the weekly summary. A large
- * installation divides its schedules among shards, each with its own ticks and Lease.
+ * Reads three facts about the ticks for the weekly summary: when the first one ran, when the last one completed, and
+ * the gaps without any. The ticks record those in their Lease. A large installation divides its schedules among
+ * shards, each with its own ticks and Lease.
  */
 
 import type { LeaseName } from '#app/config/parsers.ts';
@@ -20,13 +21,17 @@ import { gapsOfWeek, type Monitor } from '#health/week/week.ts';
 async function readShardCount(session: Session, { namespace, name }: LeaseName): Promise<number> {
   const installation = await installationOf(session);
   if (installation.state !== 'found') return 1;
-  const own = installation.config.lease;
-  return own?.namespace === namespace && own.name === name ? installation.shards : 1;
+  const { lease } = installation.config;
+  const usesThisLease = lease?.namespace === namespace && lease.name === name;
+  return usesThisLease ? installation.shards : 1;
 }
 
 type TickFacts = Omit<Monitor, 'now' | 'isReadInFull'>;
 
-/** The time up to which every shard has completed a tick. */
+/**
+ * The time up to which every shard has completed a tick: with 10:05 and 09:30, it is 09:30. It is `none` if one shard
+ * has never completed any.
+ */
 function lastTickOf(leases: readonly KubeObject[], shards: number): Monitor['lastTick'] {
   const times = leases.flatMap(
     ({ metadata }) => parseInstant(metadata.annotations?.[LAST_COMPLETED_ANNOTATION] ?? '') ?? [],
@@ -61,8 +66,9 @@ export async function readTicks(session: Session, shards: number | undefined): P
     }),
   );
   const leases = reads.flatMap((read) => (read.state === 'found' ? [read.object] : []));
+  const hasFailedRead = reads.some(({ state }) => state === 'failed');
   return {
-    lastTick: reads.some(({ state }) => state === 'failed') ? 'unreadable' : lastTickOf(leases, count),
+    lastTick: hasFailedRead ? 'unreadable' : lastTickOf(leases, count),
     installedAt: firstTickOf(leases, session),
     ...gapsOfWeek(joinGaps(leases.flatMap(gapsIn)), now),
   };

@@ -1,4 +1,7 @@
-/** Creates the Job of a test message, waits for its first container, and deletes the Job. */
+/**
+ * Runs the Job that sends a test message, for cluster-test.ts: it creates the Job, polls until the first container has
+ * ended, and always deletes the Job.
+ */
 
 import { type CauseReporter, causeReporter } from '#app/cause-reporter.ts';
 import { objectsIn } from '#app/load/list.ts';
@@ -89,6 +92,7 @@ function reportDelay(report: CauseReporter, cause: string | undefined): void {
   if (cause !== undefined) report(cause, `the test message is delayed: ${cause}`);
 }
 
+/** Polls for up to `seconds`. A rejection can pass, so it becomes the outcome only after `ADMISSION_MS`. */
 async function awaitOutcome(
   { ports, store }: TestHost,
   job: KubeObject,

@@ -1,9 +1,14 @@
 /**
- * Builds and sends the weekly summary. Each chat gets one for the schedules whose alerts it receives. A `Monitor` holds
- * the facts about Minutehand itself, such as its last tick.
+ * Builds and sends the weekly summary, for `minutehand notify summary` and the library's `sendSummary`:
+ * 1. It reads the health of all schedules, and what the ticks have recorded about themselves.
+ * 2. It judges the last seven whole UTC days. The result is a `Week`, with a verdict and an entry for each schedule.
+ * 3. For each chat, it judges the week again with only the schedules whose alerts that chat gets, and sends the
+ *    result.
+ *
+ * A `Monitor` holds the facts about Minutehand itself, such as its last tick, and whether everything could be read.
  */
 
-import type { SinkSettings } from '#app/config/config.ts';
+import type { Config, SinkSettings } from '#app/config/config.ts';
 import { isSelected } from '#app/load/select.ts';
 import type { Call } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
@@ -13,9 +18,11 @@ import { readHealth } from '#app/query/read-health.ts';
 import { invalidOptions, type UseCaseResult } from '#app/result.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
 import type { Evaluation } from '#app/tick/tick.ts';
+import type { ChangeSet } from '#core/change/change-set.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { objectsOf } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import { plainBody } from '#health/render/notify/chat.ts';
 import { type Notification, summaryOf } from '#health/render/notify/notification.ts';
@@ -62,19 +69,22 @@ export interface SummaryResult
 
 /** No later run repeats a summary, so a slow service gets more time than in a tick. */
 const TIMEOUT_MS = 15_000;
+/** These diagnostics mean that some schedules or runs may be missing from the summary. */
 const INCOMPLETE_READ_CODES: readonly Diagnostic['code'][] = [
   'ListUnreadable',
   'ForecastUnreadable',
   'NamespaceFallback',
 ];
 
+/** The chats that get the summary. It throws if there is none, unless a dry run only prints the summary. */
 function chatSinks(
   { config, installation, hasConfig }: Evaluation,
   { sink, dryRun }: SummaryOptions,
 ): readonly SinkSettings[] {
   const chats = (config.notifications?.sinks ?? []).filter(isChatSink);
   if (chats.length > 0) return sinksNamed(chats, sink);
-  if (dryRun !== undefined && sink === undefined) return [];
+  const onlyPrints = dryRun !== undefined && sink === undefined;
+  if (onlyPrints) return [];
   if (installation.state === 'found' && !hasConfig) {
     const { namespace } = keyOf(installation.configMap.object);
     const command = shell`minutehand run cronjob/minutehand-summary -n ${namespace}`;
@@ -87,7 +97,16 @@ function chatSinks(
   );
 }
 
-/** Leaves out the schedules that ticks do not watch, those in excluded namespaces, and Minutehand's own CronJobs. */
+/** Stands in for a schedule that has a health row, but is not among the listed objects. */
+function placeholderObject({ key }: ScheduleHealth): KubeObject {
+  const { group, kind, namespace, name } = key;
+  return { apiVersion: group, kind, metadata: { namespace, name } };
+}
+
+/**
+ * Computes the week of each schedule from its health. It leaves out the schedules that ticks do not watch, those in
+ * excluded namespaces, and Minutehand's own CronJobs.
+ */
 function scheduleWeeks(
   evaluation: Evaluation,
   rows: readonly ScheduleHealth[],
@@ -95,24 +114,26 @@ function scheduleWeeks(
 ): readonly ScheduleWeek[] {
   const { tick, config } = evaluation;
   const audienceOf = audienceTest(config.notifications);
-  const sources = [...new Set(rows.map(({ type }) => type))].flatMap((type) =>
-    objectsOf(tick.observed, type),
-  );
-  const objects = new Map(sources.map(({ object }) => [keyId(keyOf(object)), object]));
+  const scheduleTypes = [...new Set(rows.map(({ type }) => type))];
+  const listed = scheduleTypes.flatMap((type) => objectsOf(tick.observed, type));
+  const objectsById = new Map(listed.map(({ object }) => [keyId(keyOf(object)), object]));
   return rows.flatMap((row) => {
-    const { group, kind, namespace, name } = row.key;
     const id = keyId(row.key);
-    const object = objects.get(id) ?? { apiVersion: group, kind, metadata: { namespace, name } };
+    const object = objectsById.get(id) ?? placeholderObject(row);
     if (runsMinutehand(object) || !isSelected(object, config)) return [];
     if (audienceOf(toRoutable(object)) === 'excluded') return [];
     return scheduleWeek(row, object, tick.reconciliation.entries.get(id), monitor);
   });
 }
 
+/** A summary is sent like an alert, but has a report instead of events. */
 function notificationOf(week: Week, cluster: string | undefined): Notification {
   return { now: week.now, cluster, report: weekReport(week), events: [], untracked: 0, wasTruncated: false };
 }
 
+/**
+ * The message for the command's output. For Discord, it has the same limit on its length as the message that is sent.
+ */
 function plainText(notification: Notification, type?: SinkSettings['type']): string {
   const maxLength = type === 'discord' ? READY_TEMPLATES.discord.maxLength : undefined;
   return [summaryOf(notification), ...plainBody(notification, maxLength).lines].join('\n');
@@ -124,51 +145,75 @@ async function send(
   sink: SinkSettings,
   notification: Notification,
 ): Promise<string | null> {
-  const first = await deliver(ports, sink, notification, TIMEOUT_MS);
-  if (!first.failure?.isRejected) return first.failure?.reason ?? null;
-  const second = await deliver(ports, sink, { ...notification, isBrief: true }, TIMEOUT_MS);
-  return second.failure?.reason ?? null;
+  const full = await deliver(ports, sink, notification, TIMEOUT_MS);
+  if (!full.failure) return null;
+  if (!full.failure.isRejected) return full.failure.reason;
+  const brief = await deliver(ports, sink, { ...notification, isBrief: true }, TIMEOUT_MS);
+  return brief.failure?.reason ?? null;
+}
+
+/** Judges the week of all schedules. The diagnostics say what could not be read. */
+async function readWeek(
+  evaluation: Evaluation,
+  changeSet: ChangeSet,
+  env: SinkPorts['env'],
+): Promise<{ readonly week: Week; readonly monitor: Monitor; readonly diagnostics: readonly Diagnostic[] }> {
+  const { tick, now, history, failedReads } = evaluation;
+  const health = await readHealth(evaluation, tick, changeSet);
+  const listProblems = changeSet.diagnostics.filter(({ code }) => INCOMPLETE_READ_CODES.includes(code));
+  // Each shard records its own ticks. The chart passes their number to the summary's pod, whose account may be unable to
+  // find the installation. Without the variable, `readTicks` takes the number from the installation.
+  const shardCount = Number(env['MINUTEHAND_SHARDS']) || undefined;
+  const tickFacts = await readTicks(evaluation, shardCount);
+
+  const hasReadProblem = failedReads || listProblems.length > 0 || history?.problem;
+  const monitor: Monitor = { now, ...tickFacts, isReadInFull: health.hasAllRuns && !hasReadProblem };
+  const week = judgeWeek(scheduleWeeks(evaluation, health.rows, monitor), monitor);
+  return { week, monitor, diagnostics: [...listProblems, ...health.diagnostics] };
+}
+
+/** Sends one chat the summary of the schedules whose alerts it gets. A dry run only builds the text. */
+async function summarizeForSink(
+  { ports, options }: Call<SummaryOptions, Ports & SinkPorts>,
+  { notifications }: Config,
+  sink: SinkSettings,
+  allSchedules: readonly ScheduleWeek[],
+  monitor: Monitor,
+): Promise<SinkSummary> {
+  const { name, type } = sink;
+  const getsAlertsOf = routeOf(sink, notifications);
+  const week = judgeWeek(allSchedules.filter(getsAlertsOf), monitor);
+  const notification = notificationOf(week, notifications?.cluster);
+  const error = options.dryRun ? null : await send(ports, sink, notification);
+  const sent = !options.dryRun && error === null;
+  const { verdict, counts } = week;
+  return { name, type, verdict, counts, text: plainText(notification, type), sent, error };
 }
 
 /** Sends each chat sink a summary of the last seven whole UTC days. It writes nothing to the store. */
 export function sendSummary(call: Call<SummaryOptions, Ports & SinkPorts>): Promise<SummaryResult> {
-  const { ports, options } = call;
   return withAllSchedules(
     {
       ...call,
+      // Reads only the schedules and their latest runs, without drivers, events or retention.
       overrides: (loaded) => ({ ...scheduleOnlyTickOptions(loaded), reading: 'health' }),
       readsHistory: true,
       scope: 'all',
     },
     async (evaluation, changeSet) => {
-      const { tick, now, config, history, failedReads } = evaluation;
-      const chats = chatSinks(evaluation, options);
-      const reading = await readHealth(evaluation, tick, changeSet);
-      const unread = changeSet.diagnostics.filter(({ code }) => INCOMPLETE_READ_CODES.includes(code));
-      // The chart's pod has this variable, because its account may be unable to find the installation.
-      const shards = Number(ports.env['MINUTEHAND_SHARDS']) || undefined;
-      const ticks = await readTicks(evaluation, shards);
-      const isReadInFull = !failedReads && unread.length === 0 && reading.hasAllRuns && !history?.problem;
-      const monitor = { now, ...ticks, isReadInFull };
-      const whole = judgeWeek(scheduleWeeks(evaluation, reading.rows, monitor), monitor);
-      const cluster = config.notifications?.cluster;
-      const summarize = async (sink: SinkSettings): Promise<SinkSummary> => {
-        const { name, type } = sink;
-        const week = judgeWeek(whole.schedules.filter(routeOf(sink, config.notifications)), monitor);
-        const notification = notificationOf(week, cluster);
-        const error = options.dryRun ? null : await send(ports, sink, notification);
-        const sent = !options.dryRun && error === null;
-        const { verdict, counts } = week;
-        return { name, type, verdict, counts, text: plainText(notification, type), sent, error };
-      };
-      const sinks = await Promise.all(chats.map(summarize));
-      const text = plainText(notificationOf(whole, cluster));
+      const { config } = evaluation;
+      const chats = chatSinks(evaluation, call.options);
+      const { week, monitor, diagnostics } = await readWeek(evaluation, changeSet, call.ports.env);
+      const sinks = await Promise.all(
+        chats.map((sink) => summarizeForSink(call, config, sink, week.schedules, monitor)),
+      );
+      const text = plainText(notificationOf(week, config.notifications?.cluster));
       return {
         text,
         sinks,
         status: deliveryStatus(sinks),
-        diagnostics: [...unread, ...reading.diagnostics],
-        document: () => ({ formatVersion: 1, ...toWeekDocument(whole), text, sinks }),
+        diagnostics,
+        document: () => ({ formatVersion: 1, ...toWeekDocument(week), text, sinks }),
       };
     },
   );

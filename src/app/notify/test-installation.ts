@@ -1,4 +1,8 @@
-/** `notify test` without a configuration file. The URLs of an installation's sinks exist only in the cluster. */
+/**
+ * Implements `notify test` without a configuration file, which tests the sinks of the cluster's installation. Their
+ * URLs exist only in the cluster. With `--in-cluster`, `testInstallation` sends the message from a Job there. Without
+ * that flag, `explainTest` only says how to do so.
+ */
 
 import { clusterFlagsOf } from '#app/cluster-flags.ts';
 import { NO_CONFIG, type SinkSettings } from '#app/config/config.ts';
@@ -30,7 +34,10 @@ export function testCommand({ cluster, namespace, names }: TestTarget): string {
   return ['minutehand notify test --in-cluster', ...ofSinks, ...ofNamespace, ...ofCluster].join(' ');
 }
 
-/** Argo CD renders Helm's labels without a release, so the advice begins with "for a Helm release". */
+/**
+ * Suggests `helm test` if the installation has Helm's labels. Argo CD renders those without a release, so the advice
+ * begins with "for a Helm release".
+ */
 function helmAdvice({ configMap, installer }: FoundInstallation): readonly string[] {
   const { namespace, labels = {} } = configMap.object.metadata;
   if (installer === 'export' || labels['app.kubernetes.io/managed-by'] !== 'Helm') return [];

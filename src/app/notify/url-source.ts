@@ -1,4 +1,7 @@
-/** Finds where the tick's pod gets a sink's URL from. */
+/**
+ * Finds where the tick's pod gets a sink's URL from: usually a Secret, through a variable (`urlEnv`) or a mounted file
+ * (`urlFile`). `install` uses this to notice a changed URL, and a failed test message to check the Secret.
+ */
 
 import type { SinkSettings } from '#app/config/config.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';

@@ -1,4 +1,10 @@
-/** One pass of a tick: check a decision, and apply it. The main pass starts the due runs. A follow-up and a sweep may come after it. */
+/**
+ * One pass of a tick: check a decision, and apply its changes. The self-check is a second look at the planned changes,
+ * which drops the unsafe ones.
+ *
+ * Every tick has a main pass, which starts the due runs. A follow-up pass and a sweep (sweep-pass.ts) may come after
+ * it, through `runLaterPass`.
+ */
 
 import { applyChangeSet } from '#app/apply/apply.ts';
 import type { Isolation } from '#app/apply/slow-namespaces.ts';
@@ -15,9 +21,13 @@ import { withheldWrites } from './withheld-writes.ts';
 export type CheckedPass = Omit<AppliedPass, 'report'>;
 
 export type ApplyOptions = Optional<{
+  /** The tick's lock, which is renewed before the writes. */
   lease: HeldLease;
+  /** Keeps a namespace with slow writes from delaying the others. */
   isolation: Isolation;
+  /** A write that is rejected because of its namespace or object is a warning, and not a failure. */
   toleratesRejections: boolean;
+  /** The same for an admission webhook that is down in only one namespace. */
   toleratesNamespaceOutage: boolean;
   /** Removes the health conditions that earlier ticks wrote, and fails if a schedule lacks a permission. */
   isHealthOff: boolean;
@@ -37,7 +47,9 @@ type PassCallbacks = Optional<{
   onWaiting: () => void;
 }>;
 
-/** Withholds the changes that fail the self-check. A saved plan must pass as a whole. */
+/**
+ * Drops the changes that fail the self-check. A saved plan must be applied as it was reviewed, so it throws instead.
+ */
 export function checkPass(evaluation: Evaluation): CheckedPass {
   const { tick, input, saved } = evaluation;
   const { changeSet, problems } = dropUnsafeChanges(tick.reconciliation.changeSet, tick);
@@ -64,7 +76,8 @@ export async function applyPass(
     isWithheld: withheldWrites(checked, !isHealthOff),
     toleratesRejections,
     toleratesNamespaceOutage,
-    // Reused budget goes to writes outside the change set, which neither a saved plan nor the self-check has covered.
+    // The budget of a rejected write can go to a write that was deferred. That write is outside the change set, so it
+    // is allowed only if this is no saved plan, and the self-check has found nothing.
     reuseBudget: !checked.saved && checked.passedSelfCheck,
     isolation,
   });

@@ -1,6 +1,10 @@
 /**
- * Reads the health of all schedules after a tick has applied its changes. For that, it reads and decides a second time,
- * without writing, so that each schedule's status shows the runs that the tick has just started.
+ * Reads the health of all schedules after a tick has applied its changes. after-tick.ts uses the result for metrics,
+ * notifications and the run history.
+ * 1. `readSchedules` reads and decides a second time, without writing, so that each schedule's status shows the runs
+ *    that the tick has just started. It skips the schedules that were healthy and have not changed.
+ * 2. `readHealth` judges the others. Its result has one row for each schedule.
+ * 3. The rows give the updates of the stored run history, and of the health conditions.
  */
 
 import type { HistoryUpdates } from '#app/history/save-history.ts';
@@ -32,11 +36,15 @@ export interface TickHealth {
   /** If false, a schedule may be missing, or its failure unnoticed. */
   readonly complete: boolean;
   readonly warnings: readonly Diagnostic[];
+  /** The run histories to store or delete. */
   readonly updates: HistoryUpdates;
   readonly conditions?: readonly ConditionUpdate[];
 }
 
-/** The tick may have deleted these runs since, so the second reading would miss their outcomes. */
+/**
+ * The finished runs that the tick saw, by kind. It may have deleted them since, so the second reading would miss their
+ * outcomes.
+ */
 function finishedRunsOf({ reconciliation }: TickResult): AfterTick['finishedRuns'] {
   const withRuns = decidedEntries(reconciliation).filter(({ runs }) => runs.length > 0);
   return new Map(
@@ -47,7 +55,10 @@ function finishedRunsOf({ reconciliation }: TickResult): AfterTick['finishedRuns
   );
 }
 
-/** A new history needs every run, so a tick that is short of time leaves some namespaces with the message `LATER_TICK`. */
+/**
+ * Starting a history means reading all runs of a schedule. A tick that is short of time leaves some namespaces to
+ * later ticks, and marks their rows with the message `LATER_TICK`. This warns about those rows.
+ */
 function postponedNote(rows: readonly ScheduleHealth[]): readonly Diagnostic[] {
   const count = rows.filter(({ message }) => message === LATER_TICK).length;
   const what = `the run history is still being filled, so later ticks read the health of ${plural(count, 'schedule')}`;
@@ -69,7 +80,9 @@ interface HealthRequest {
 interface ScheduleReading {
   /** The second, read-only decision. */
   readonly reread: Tick;
+  /** The forecast-only kinds that were read too. */
   readonly forecasts: Session['forecastKinds'];
+  /** The checks of whether each schedule's next run can start. */
   readonly checks: Awaited<ReturnType<typeof planTickChecks>>;
   /** The schedules that were left out of `reread`, because nothing has changed since they were last healthy. */
   readonly stillHealthy: readonly ScheduleHealth[];
@@ -85,7 +98,8 @@ async function readSchedules(request: HealthRequest): Promise<ScheduleReading> {
   const { history } = session;
   const isCluster = session.origin === 'cluster';
   // In a state directory, listing a forecast-only kind would store it. On a cluster, only the first shard reports them.
-  const forecasts = isCluster && !shard?.index ? session.forecastKinds : [];
+  const isFirstShard = shard === undefined || shard.index === 0;
+  const forecasts = isCluster && isFirstShard ? session.forecastKinds : [];
 
   // The checks of the next runs make their own requests, which overlap with the lists of schedules to save time.
   const checking = planTickChecks(session, decidedEntries(applied.reconciliation), dependsOnlyOnRuns);
@@ -103,7 +117,9 @@ async function readSchedules(request: HealthRequest): Promise<ScheduleReading> {
   const rereading = decideTick(session.store, {
     ...session,
     ...scheduleOnlyTickOptions(session),
-    ...{ reading: startsHistory(session) ? 'history' : 'health', shard, forecasts },
+    reading: startsHistory(session) ? 'history' : 'health',
+    shard,
+    forecasts,
     afterTick: { finishedRuns: finishedRunsOf(applied), isShortOfTime },
     skip: skipStillHealthy,
   });

@@ -1,4 +1,7 @@
-/** Turns the health of the schedules into changes of the stored run history. */
+/**
+ * Turns the health of the schedules into changes of the stored run history, after a tick. A change maps a schedule's
+ * `keyId` to its new history, or to undefined to delete it. The histories are stored in several Leases, called pages.
+ */
 
 import type { StoredHistory } from '#app/history/open-history.ts';
 import type { HistoryUpdates } from '#app/history/save-history.ts';
@@ -13,9 +16,12 @@ function isDeleted(id: string, { observed }: Tick, existing: ReadonlyMap<string,
   if (existing.has(id)) return false;
   const key = keyOfId(id);
   const listing = observed.get(typeId(key));
-  return listing?.state === 'read'
-    ? incompleteReason(listing, key.namespace) === undefined && !listing.unreadable?.length
-    : listing?.state === 'absent';
+  // The cluster no longer has the schedule's type.
+  if (listing?.state === 'absent') return true;
+  if (listing?.state !== 'read') return false;
+  const coversNamespace = incompleteReason(listing, key.namespace) === undefined;
+  const hasUnreadableObjects = Boolean(listing.unreadable?.length);
+  return coversNamespace && !hasUnreadableObjects;
 }
 
 /**
@@ -27,13 +33,16 @@ export function deletedHistories(
   tick: Tick,
   existing: ReadonlyMap<string, unknown>,
 ): HistoryUpdates {
+  // These schedules exist, but this tick does not handle them.
   const unselected = new Set(tick.leftOut.map(keyId));
   const stored = [...(history?.homes.keys() ?? [])];
   const deleted = stored.filter((id) => !unselected.has(id) && isDeleted(id, tick, existing));
   return new Map(deleted.map((id) => [id, undefined]));
 }
 
-/** Sorting by key puts the schedules of a namespace on the same pages. */
+/**
+ * The histories that may differ from the stored ones. Sorting by key puts the schedules of a namespace on the same pages.
+ */
 export function changedHistories(rows: readonly ScheduleHealth[]): HistoryUpdates {
   const changed = rows.filter(({ isHistoryNew }) => isHistoryNew);
   changed.sort((a, b) => compareKeys(a.key, b.key));

@@ -23,6 +23,7 @@ export async function listOrdersFirst(
   drivers: readonly Driver[],
   list: (types: readonly ResourceType[]) => Promise<Observed>,
 ): Promise<Observed> {
+  // `beside` has the types of a driver's workloads.
   const workloads = drivers.flatMap(({ beside }) => beside);
   const { early = [], late = [] } = Object.groupBy(types, (type) =>
     isAmong(workloads, type) ? 'late' : 'early',
@@ -45,12 +46,14 @@ function hasChangedOrder(driver: Driver, earlier: Observed, later: Observed): bo
     const listing = filterListing(listingOf(later, type), (order) => !known.has(versionOf(order)));
     changed.set(typeId(type), listing);
   }
+  // `openIn` returns the namespaces that have an unfinished order.
   return driver.openIn(changed).length > 0;
 }
 
 /**
- * The types of workloads that must be listed again to keep that order. A tick reads in stages. With managed Jobs, the
- * first stage lists all Jobs, and the second can then read a BackupJob that another tick has started in between.
+ * The types of workloads that must be listed again, because they were listed before a new order. A tick reads in
+ * stages. With managed Jobs, the first stage lists all Jobs, and the second can then read a BackupJob that another
+ * tick has started in between.
  */
 export function outdatedWorkloads(
   readers: KindsAndDrivers,

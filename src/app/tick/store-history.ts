@@ -1,3 +1,9 @@
+/**
+ * Saves the run history at the end of a tick, for after-tick.ts. The history is stored in Leases, called pages. With
+ * `tenantHistory`, it is also copied for tenants, who may read only their own namespace. A failure is at most a
+ * warning, because the tick has done its work.
+ */
+
 import type { LeaseName } from '#app/config/parsers.ts';
 import type { StoredHistory } from '#app/history/open-history.ts';
 import { type HistoryUpdates, saveHistory } from '#app/history/save-history.ts';
@@ -25,6 +31,7 @@ export async function storeHistory(
   history: StoredHistory,
   updates: HistoryUpdates,
 ): Promise<readonly Diagnostic[]> {
+  // `pages` is undefined if the stored history could not be listed. Nothing is saved then.
   const saveFailure = history.pages && (await saveHistory(session.store, history, updates, shard));
   const { problem: readProblem, lease } = history;
   // Shards would overwrite each other's copies, so the first one writes them all.

@@ -24,11 +24,12 @@ function sweepSession(
   // Only a driver that stores results, such as Backups, has something to sweep.
   const drivers = session.drivers.filter(({ archives }) => archives !== undefined);
   const types = [...kinds.map(({ resource }) => resource), ...drivers.flatMap(({ orders }) => orders)];
+  // The empty name stands for all namespaces.
   const isClusterWide = swept.has('');
   const namespaces = isClusterWide ? undefined : [...swept].sort();
-  const unusedBudget = settings.maxDeletes !== undefined && {
-    maxDeletes: Math.max(0, settings.maxDeletes - countDeletes(mainPass)),
-  };
+  const { maxDeletes } = settings;
+  const unusedBudget =
+    maxDeletes === undefined ? {} : { maxDeletes: Math.max(0, maxDeletes - countDeletes(mainPass)) };
   const reads = { isCancelled, sweep: { types, namespaces } };
   return {
     ...session,
@@ -38,7 +39,10 @@ function sweepSession(
   };
 }
 
-/** Returns undefined if no sweep was postponed, or no time is left. A later tick then sweeps these namespaces. */
+/**
+ * Sweeps the namespaces that the main pass has left out. Returns undefined if there are none, or if no time is left,
+ * in which case a later tick sweeps them.
+ */
 export async function sweep(
   context: PassContext,
   session: Session,

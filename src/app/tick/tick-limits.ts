@@ -1,3 +1,8 @@
+/**
+ * The two checks that a tick makes between its writes: whether it must stop altogether, and whether its time for
+ * cleanup is over. run-tick.ts creates them once, and all passes share them.
+ */
+
 import type { Session } from '#app/load/session.ts';
 import { notice } from '#app/result.ts';
 import type { HeldLease } from './lease.ts';

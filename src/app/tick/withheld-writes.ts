@@ -1,7 +1,10 @@
 /**
- * Recognizes the writes that the installation forbids on purpose, such as a Job outside the chart's
- * `workloadNamespaces`. Such a write does not fail the tick, unless that failure would be the only alarm for a
- * schedule that does not start.
+ * Recognizes withheld writes, for apply-pass.ts: those that fail because the installation withholds the permission on
+ * purpose, such as a Job outside the chart's `workloadNamespaces`.
+ *
+ * Suppose that a user hands over a CronJob in such a namespace. If a sink gets an alert about it, the tick still
+ * succeeds, so that one user's mistake does not fail every tick. If nobody would hear of it, the tick fails, as the
+ * only alarm.
  */
 
 import type { ApplyOptions } from '#app/apply/apply.ts';
@@ -21,7 +24,7 @@ import { forbidsHandover, forbidsJobsIn } from '#health/next-run/scheduler.ts';
 import type { Evaluation } from './tick.ts';
 
 /** Returns a test for whether a sink hears that a schedule does not start, or the user has chosen not to hear of it. */
-function needsNoAlarmTest({ config, now }: Evaluation): (schedule: KubeObject) => boolean {
+function alertedOrMutedTest({ config, now }: Evaluation): (schedule: KubeObject) => boolean {
   const audienceOf = lazy(() => audienceTest(config.notifications));
   return (schedule) => isMuted(schedule.metadata, now) || audienceOf()(toRoutable(schedule)) !== 'none';
 }
@@ -32,16 +35,20 @@ function needsNoAlarmTest({ config, now }: Evaluation): (schedule: KubeObject) =
  */
 export function withheldWrites(evaluation: Evaluation, hasHealth: boolean): ApplyOptions['isWithheld'] {
   const readScheduler = lazy(() => readOwnScheduler(evaluation));
-  const needsNoAlarm = needsNoAlarmTest(evaluation);
+  const isAlertedOrMuted = alertedOrMutedTest(evaluation);
   return async (owner, applied) => {
     if (!isOnlyRejected(applied, isOwnFault)) return false;
+    // Only a schedule has an entry. Any other owner is an order.
     const entry = evaluation.tick.reconciliation.entries.get(keyId(owner));
-    const isTickOnlyAlarm = entry !== undefined && !(hasHealth && needsNoAlarm(entry.schedule.object));
-    if (isTickOnlyAlarm) return false;
+    if (entry !== undefined) {
+      const isCoveredByAlerts = hasHealth && isAlertedOrMuted(entry.schedule.object);
+      if (!isCoveredByAlerts) return false;
+    }
+    // The scheduler is this installation, with the handovers and namespaces that it permits.
     const scheduler = await readScheduler();
     if (entry?.decision && forbidsHandover({ kind: entry.kind, object: entry.schedule.object }, scheduler))
       return true;
-    // An owner without an entry is an order. A managed Job has no health, so a refused pod must still fail the tick.
+    // For an order, only a refused Job counts. A managed Job has no health, so its refused pod must still fail the tick.
     const lacksPermission = entry === undefined ? lacksJobPermission : lacksWorkloadPermission;
     return forbidsJobsIn(owner.namespace, scheduler) && isOnlyRejected(applied, lacksPermission);
   };

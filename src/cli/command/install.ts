@@ -1,3 +1,8 @@
+/**
+ * The command `minutehand install`: its flags, its help, and its questions and messages. The steps are in
+ * app/install/install.ts, which calls back through `InstallDialog` whenever the user takes part.
+ */
+
 import { readDuration, readNamespace, readText } from '#app/config/parsers.ts';
 import { readBucket } from '#app/install/bucket.ts';
 import { type InstallDialog, type InstallDocument, install } from '#app/install/install.ts';

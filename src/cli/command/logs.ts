@@ -1,3 +1,5 @@
+/** The command `minutehand logs`: its flags and help. app/logs/logs.ts finds the run and reads its log. */
+
 import { readCount, readText } from '#app/config/parsers.ts';
 import { EXIT } from '#app/exit-code.ts';
 import { showLogs } from '#app/logs/logs.ts';
@@ -49,6 +51,7 @@ Without a name, with another kind, or with a flag such as -o, logs means status.
   ),
   run(flags, io, args) {
     const { tail, follow, container } = flags;
+    // A closed pipe, as with `| head`, stops the command like Ctrl-C.
     const isStopped = (): boolean => io.isStopped() || io.stdout.isClosed?.() === true;
     const call = callOf({ ...io, isStopped }, flags, {
       tail,

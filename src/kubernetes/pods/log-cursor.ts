@@ -1,7 +1,9 @@
 /**
- * Splits the answers to repeated requests for one log into lines, and passes on each line once. A pass reads one
- * answer, which arrives in pieces. Answers overlap, so the cursor remembers the last line, and the next pass skips up
- * to it.
+ * Splits the answers to repeated requests for one container's log into lines, and passes on each line once.
+ * log-reader.ts repeats a request after a broken connection. A pass reads one answer, which arrives in pieces.
+ *
+ * A request can start only at a whole second, so answers overlap. If the last line was at 03:00:07.5, the next request
+ * starts at 03:00:06. The cursor remembers that line, and the next pass skips everything up to and including it.
  */
 
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
@@ -62,10 +64,12 @@ function parseLine(raw: string): StampedLine {
   return { time, text: raw.slice(prefix.length) };
 }
 
+/** Whether a line with this time is certainly new, because it is later than every line so far. */
 function isLater(time: bigint | undefined, { latest }: Position): time is bigint {
   return time !== undefined && (latest === undefined || time > latest);
 }
 
+/** Records a line as the last one that was passed on. */
 function advance(position: Position, raw: string, time: bigint | undefined): void {
   const { counts } = position;
   if (time !== position.time || counts.size >= MAX_COUNTED_LINES) counts.clear();
@@ -87,7 +91,11 @@ function startPass(position: Position): LogPass {
     return splitLine === undefined ? parseLine(raw) : { time: splitLine.time, text: raw };
   }
 
-  /** Skips up to the last known line. If the log was rotated since, a later time shows that it will not come. */
+  /**
+   * Returns the line's text, or nothing while the pass is still skipping up to the last known line. If the log was
+   * rotated, that line never comes, so a later time also ends the skipping.
+   * @param isWhole false for a part of an overlong line, other than its last
+   */
   function take(raw: string, isWhole: boolean): readonly string[] {
     const { time, text } = parse(raw);
     splitLine = isWhole ? undefined : { time };
@@ -127,9 +135,11 @@ function startPass(position: Position): LogPass {
   function rest(): LogRest | undefined {
     if (pending === '') return undefined;
     const { time, text } = parse(pending);
+    // The container's lines have timestamps in this log, so text without one is the kubelet's.
     if (time === undefined && position.latest !== undefined) return { text, source: 'kubelet' };
-    const isKnown = copiesToSkip > 0 && !isLater(time, position);
-    return isKnown ? undefined : { text, source: time === undefined ? 'unknown' : 'container' };
+    const wasPassedOn = copiesToSkip > 0 && !isLater(time, position);
+    if (wasPassedOn) return undefined;
+    return { text, source: time === undefined ? 'unknown' : 'container' };
   }
 
   return { push, rest };

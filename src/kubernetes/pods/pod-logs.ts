@@ -1,4 +1,7 @@
-/** Finds the logs that the pods of a Job have. */
+/**
+ * Finds the logs that the pods of a Job have, from the pods' status. An attempt is one start of a container, and each
+ * restart begins a new one with its own log.
+ */
 
 import type { ContainerLog } from '#core/model/container-log.ts';
 import { compareText } from '#core/object/key.ts';
@@ -19,26 +22,27 @@ export function containerNames(podSpec: KubeObject['spec']): readonly string[] {
   return containers.flatMap((one) => textMember(one, 'name') ?? []);
 }
 
-/** In the order in which the containers start. */
+/** The log of each container of the pod that has started, in the order in which they start. */
 export function attemptLogs({ metadata, spec, status }: KubeObject): readonly AttemptLog[] {
   const { namespace = '', name: pod } = metadata;
   const statuses = ['initContainerStatuses', 'containerStatuses'].flatMap((list) => itemsAt(status, list));
   return containerNames(spec).flatMap((container) => {
-    const own = statuses.find((one) => textMember(one, 'name') === container);
+    const containerStatus = statuses.find((one) => textMember(one, 'name') === container);
     const has = (state: string, member: string): boolean =>
-      memberAt(memberAt(own, state), member) !== undefined;
+      memberAt(memberAt(containerStatus, state), member) !== undefined;
     const isRunning = has('state', 'running');
     // A waiting container, as in CrashLoopBackOff, has only the log of its previous attempt, if it had one.
     const isPrevious = !isRunning && !has('state', 'terminated');
     if (isPrevious && !has('lastState', 'terminated')) return [];
-    const restarts = Number(memberAt(own, 'restartCount') ?? 0);
+    const restarts = Number(memberAt(containerStatus, 'restartCount') ?? 0);
     return { namespace, pod, container, isPrevious, restarts, isRunning };
   });
 }
 
 export function oldestFirst(objects: readonly KubeObject[]): readonly KubeObject[] {
-  const age = ({ metadata }: KubeObject): string => `${metadata.creationTimestamp ?? ''} ${metadata.name}`;
-  return objects.toSorted((a, b) => compareText(age(a), age(b)));
+  const sortKey = ({ metadata }: KubeObject): string =>
+    `${metadata.creationTimestamp ?? ''} ${metadata.name}`;
+  return objects.toSorted((a, b) => compareText(sortKey(a), sortKey(b)));
 }
 
 function completionIndexOf({ metadata }: KubeObject): string | undefined {
@@ -54,7 +58,7 @@ export function retriedPods(pods: readonly KubeObject[]): readonly KubeObject[] 
   // In an Indexed Job, a retry has the index of the pod that it replaces. In other Jobs, all pods share one entry.
   const latestByIndex = new Map(started.map((pod) => [completionIndexOf(pod), pod]));
   const createdAt = (pod: KubeObject | undefined): string => pod?.metadata.creationTimestamp ?? '';
-  // Pods of the same second ran in parallel.
+  // A retry is created strictly later. Pods that were created in the same second ran in parallel.
   const isRetried = (pod: KubeObject): boolean =>
     createdAt(latestByIndex.get(completionIndexOf(pod))) > createdAt(pod);
   return started.filter((pod) => textMember(pod.status, 'phase') === 'Failed' && isRetried(pod));

@@ -1,7 +1,10 @@
 /**
- * Lists one type in several namespaces, with as many concurrent requests as the length of the lists allows. A probe is
- * the list of the first namespace, read alone. In a request, `without` is a field selector, and `allowance` is the
- * number of objects above which the list is abandoned.
+ * Lists one type in several namespaces, and chooses how many requests run at once: many for short lists, and few for
+ * long ones, which need much memory. If too little is known about the lists, a probe comes first: the first namespace
+ * is listed alone, and its result decides the plan for the others.
+ *
+ * In a request, `without` is a field selector, and `allowance` is the number of objects above which the list is
+ * abandoned.
  */
 
 import type { ApiClient } from '#store/cluster/http/client.ts';
@@ -17,6 +20,7 @@ interface ListPlan {
   readonly atOnce: number | GrowingLimit;
 }
 
+/** Starts with `first` requests at once, and grows to `later` if the server is slow to answer. */
 const LISTS_AT_ONCE: GrowingLimit = { first: 8, later: 32 };
 /** Each long list holds up to two full pages in memory. */
 const LONG_LISTS_AT_ONCE = 2;
