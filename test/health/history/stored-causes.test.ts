@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { storedCause } from '#health/history/record-runs.ts';
 import {
   behindMemberCause,
   behindPredecessorCause,
@@ -49,6 +50,23 @@ test.each([
   ['DeadlineExceeded: Job was active longer than specified deadline', 'deadlineExceeded'],
   ['its run was stuck: container main exited with 1: waited for too long', 'stuck'],
   ['an earlier run was stuck: container main exited with 1: the upload had not succeeded', 'behindStuckRun'],
+  ['container main exited with 1: the upload had not succeeded', undefined],
+  ['container main exited with 1: CronJob extract had not succeeded', undefined],
+  ['container main exited with 1: waited for too long', undefined],
+  ['container main exited with 1: CronJob dump had the concurrency group db', undefined],
+  ['CronJob dump is invalid: its check had not succeeded', undefined],
 ])('the cause "%s" of a run has the reason %s', (cause, reason) => {
   expect(reasonOf({ cause })).toBe(reason);
+});
+
+test.each([
+  ['masked', 'Plan 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b', '(masked'],
+  ['shortened', `CronJob ${'a'.repeat(253)}`, '…'],
+])('a cause keeps its reason if a name in it is %s', (_, schedule, mark) => {
+  const group = 'g'.repeat(63);
+  const reasonWhenStored = (cause: string) => reasonOf({ cause: storedCause(cause) });
+  expect(storedCause(behindMemberCause(schedule, group))).toContain(mark);
+  expect(reasonWhenStored(behindPredecessorCause(schedule))).toBe('behindPredecessor');
+  expect(reasonWhenStored(behindMemberCause(schedule, group))).toBe('behindMember');
+  expect(reasonWhenStored(behindStuckMemberCause(schedule, group))).toBe('behindStuckMember');
 });
