@@ -1,4 +1,7 @@
-/** Decides whether a backfill may start its runs now. Each rule throws `Blocked`, for which `--wait` waits. */
+/**
+ * Decides whether `minutehand backfill` may create its runs now. Each rule throws the error `Blocked`. With `--wait`,
+ * the command then tries again instead of failing.
+ */
 
 import { MinutehandError } from '#app/result.ts';
 import type { Evaluation } from '#app/tick/tick.ts';
@@ -12,7 +15,9 @@ import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { assertGroupIsFree } from './group-conflicts.ts';
 
 export interface Overrides {
+  /** Skips all rules in this file. */
   readonly despiteRunning: boolean;
+  /** Skips only the rule about exclusions. */
   readonly despiteExclusion: boolean;
 }
 
@@ -45,6 +50,7 @@ function assertNoMemberIsDue({ tick }: Evaluation, entry: Entry, slots: readonly
   if (group === undefined) return;
   for (const member of decidedEntries(tick.reconciliation)) {
     const { decision, schedule } = member;
+    // `fire` means that a tick would start the member's due slot, `decision.owed.slot`, now.
     if (member.group !== group || decision.state !== 'fire') continue;
     // The backfill starts the very run that the tick would.
     if (member === entry && slots.includes(decision.owed.slot)) continue;

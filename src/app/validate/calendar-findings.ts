@@ -1,4 +1,8 @@
-/** Finds calendars that are valid, but do not run as their authors expect. Only `validate` and `diff` report them. */
+/**
+ * Finds calendars that are valid, but do not run as their authors expect. Only `validate` and `diff` report them. In
+ * the day of month, `B#n` is the nth business day, which moves around holidays, and `LW` is the last weekday, which
+ * does not.
+ */
 
 import { compileSchedule } from '#core/decide/decide.ts';
 import type { Finding, Schedule } from '#core/kind/kind.ts';
@@ -27,6 +31,7 @@ function lostRunsText(form: string, dates: readonly string[]): string {
   return `${form} loses ${plural(dates.length, 'run')} in the next 24 months: ${dates.join(', ')}`;
 }
 
+/** Warns of the months in which `B#n` has no run. */
 export function lostRunWarnings(schedule: Schedule, now: Instant): readonly Finding[] {
   const timing = calendarOf(schedule);
   const dates = timing === undefined ? [] : lostDates(timing, 'business-day', now);
@@ -43,7 +48,9 @@ export function lostRunWarnings(schedule: Schedule, now: Instant): readonly Find
   ];
 }
 
-/** For `LW` this is only a note, because files that an earlier release has accepted must still pass `--strict`. */
+/**
+ * The same for `LW`. It is only a note, because files that an earlier release has accepted must still pass `--strict`.
+ */
 export function lostRunNotes(schedule: Schedule, now: Instant): readonly Finding[] {
   const timing = calendarOf(schedule);
   const dates = timing === undefined ? [] : lostDates(timing, 'last-workday', now);
@@ -112,7 +119,10 @@ function isExclusion(text: string): boolean {
   return !('what' in parseExclusion(text));
 }
 
-/** Reads the annotations themselves, because a calendar whose entries are all hidden does not exist. */
+/**
+ * Warns of entries that a comment hides. It reads the annotations, because a schedule whose entries are all hidden has
+ * no compiled calendar.
+ */
 export function hiddenEntryWarnings({ metadata }: KubeObject): readonly Finding[] {
   const annotations = [
     [CRON_ANNOTATION, looksLikeCron],

@@ -44,9 +44,11 @@ function openMember(source: SourcedObject, context: Context): readonly Member[] 
   const { schedule } = opened;
   const compiled = compileSchedule(schedule);
   if (!compiled.ok) return [];
+  // Only a schedule that Minutehand starts waits for its group.
   const waits = writerOf(kind, source.object, context.settings).state === 'ours';
   const { graceSeconds } = settingsFor(context.settings, source.object);
   const deadline = waits ? schedule.deadlineSeconds : undefined;
+  // A slot may always start within the grace period, even if its deadline is shorter.
   const deadlineSeconds = deadline === undefined ? undefined : Math.max(deadline, graceSeconds);
   return [{ source, schedule, timing: withoutLowerBound(compiled.timing), deadlineSeconds }];
 }
@@ -57,7 +59,10 @@ function secondsToNextSlot(timing: Timing, slot: Instant): number {
   return next === undefined ? Infinity : next - slot;
 }
 
-/** Without a declared duration, a run is assumed to end within an hour, its time limit and its own interval. */
+/**
+ * How long a run holds the group. Without a declared duration, it is the shortest of an hour, the Job's time limit, and
+ * the time to the member's next slot.
+ */
 function runSeconds({ source: { object }, timing }: Member, slot: Instant): number {
   const declared = parseDuration(object.metadata.annotations?.[MAX_DURATION_ANNOTATION] ?? '');
   const limit = valueAt(object.spec ?? {}, ['jobTemplate', 'spec', 'activeDeadlineSeconds']);
@@ -109,6 +114,7 @@ function deadlineFinding({ source: { object }, schedule }: Member, holder: Membe
   };
 }
 
+/** One warning for each member whose deadline can pass while another member holds the group. */
 export function groupDeadlineWarnings(
   objects: readonly SourcedObject[],
   context: Context,

@@ -1,6 +1,7 @@
 /**
- * Compares a Plan's Backups across a rename of its application. For example, a chart upgrade renames the StatefulSet
- * `db` to `db-postgresql`, which gets a new, empty volume. Among the new application's Backups, nothing ever shrinks.
+ * Finds a loss of data across a rename of a Plan's application. For example, a chart upgrade renames the StatefulSet
+ * `db` to `db-postgresql`, which gets a new, empty volume. The new application's Backups are all equally small, so only
+ * a comparison with those of `db` shows the loss. The verdicts on the Backups use the result.
  */
 
 import {
@@ -27,7 +28,7 @@ export function backupsBeforeRename(
 ): readonly ReadyBackup[] {
   const [newest] = backups;
   if (newest?.plan === undefined) return [];
-  // The set saves a comparison of applications for each Backup of a Plan without a rename.
+  // The set is only for speed: most Plans were never renamed, and a lookup is cheaper than comparing applications.
   const own = new Set(backups.map(({ object }) => object));
   const known = knownBackupsOf(referents, newest.key.namespace, newest.plan);
   const others = known.filter((one) => !own.has(one) && !isOfSameApplication(one, newest.object));
@@ -58,6 +59,7 @@ export function lossesAcrossRenames(
   const own = new Set(backups);
   const renamedTo = applicationIn(newest.object);
   const losses = lossesBy(BY_SIZE, seriesAcrossRenames(backups, beforeRename), context);
+  // `last` is the last Backup before the loss, and `affected` has the Backups that lack the data.
   const crossesRename = ({ last, affected }: DataLoss): boolean =>
     !own.has(last) && affected.some((one) => own.has(one));
   return losses.filter(crossesRename).map((loss) => ({ ...loss, renamedTo }));

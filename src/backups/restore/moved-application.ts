@@ -1,4 +1,7 @@
-/** The options of a restore into the application that has replaced a Backup's own. */
+/**
+ * Builds the options for restoring a Backup into the application that has replaced its own, as after a move from a
+ * chart's StatefulSet to a database operator.
+ */
 
 import { type Parameters, recordedParameters } from '#backups/api/parameters.ts';
 import type { Application } from '#backups/api/reference.ts';
@@ -22,6 +25,7 @@ export function parametersForMove(
   const { engine, isShipped } = engineOf(strategy.name, recordedParameters(object), 'restore');
   const isWorkload = target.apiGroup === 'apps';
   const isSameKind = target.apiGroup === application.group && target.kind === application.kind;
+  // A shipped strategy is one that comes with Minutehand.
   const isShippedPostgres = engine === 'postgres' && isShipped;
   const hasOtherRoles = !isWorkload && !isSameKind;
   return isShippedPostgres && hasOtherRoles ? { restoreMode: 'merge' } : {};

@@ -1,6 +1,7 @@
 /**
- * One application can have several Plans. *Twins* back up the same data, as to a local store and to a second provider, so
- * one restore serves them all. Other Plans back up other databases of the server, and each needs its own restore.
+ * Tells whether two Plans of one application back up the same data. *Twins* do, for example to a local store and to a
+ * second provider, so one restore serves them all. Other Plans back up other databases of the server, and each needs
+ * its own restore. A `RestorePoint` is a Backup, and `referents` looks up the objects that were read.
  */
 
 import { annotatedParameters } from '#backups/api/parameters.ts';
@@ -26,7 +27,10 @@ function hasSameParameters(a: KubeObject, b: KubeObject): boolean {
   return sameValue(annotatedParameters(a), annotatedParameters(b));
 }
 
-/** The Plans' classes can select different data even if the Plans' own parameters are equal. */
+/**
+ * Whether two Backups share no database, or are of different engines. That can happen even if their Plans have equal
+ * parameters, because the Plans' classes can select different data.
+ */
 function hasUnrelatedContents(a: RestorePoint, b: RestorePoint): boolean {
   const databases = a.contents?.databases ?? [];
   const sharesNone = databases.length > 0 && databases.every((name) => lacksDatabase(name, b.contents));
@@ -44,11 +48,16 @@ export function holdsOtherData(source: RestorePoint, backup: RestorePoint, refer
   if (hasUnrelatedContents(source, backup)) return true;
   const sourcePlan = planOf(source, referents);
   const plan = planOf(backup, referents);
+  // Without both Plans, nothing shows that the data differs.
   if (sourcePlan === undefined || plan === undefined) return false;
-  return !hasSameParameters(sourcePlan, plan) && !hasAllDatabasesOf(source, backup);
+  const coversBackup = hasSameParameters(sourcePlan, plan) || hasAllDatabasesOf(source, backup);
+  return !coversBackup;
 }
 
-/** The newest of these Backups that an import has brought back after a rebuild. */
+/**
+ * The newest of these Backups that was imported from storage after a rebuild of the cluster. Undo Backups, which save
+ * the state before a restore, do not count.
+ */
 export function newestImport(backups: readonly ReadyBackup[]): ReadyBackup | undefined {
   return withoutUndo(backups).find(isRecovered);
 }

@@ -1,6 +1,12 @@
 /**
- * Decides which past slots of a schedule with a calendar are due, if its next-slot record and its calendar disagree.
- * The record is the annotation in which ticks store the first slot that the schedule has yet to handle.
+ * Decides which past slots of a schedule with a calendar are due after an edit, an interrupted tick or a hand-back. A
+ * hand-back ends a handover, so that the schedule's usual controller starts its runs again. `draft.ts` applies this
+ * before a tick decides on the schedule.
+ *
+ * Ticks store the first slot that the schedule has yet to handle in an annotation, the *next-slot record*. Normally the
+ * slots from that one on are due. This file handles two exceptions:
+ * - The record is outdated: it names 03:00, but the run of 03:00 or of a later slot has already started.
+ * - The record names a due slot that an edit has since removed from the calendar.
  */
 
 import { writtenByOthersAt } from '#core/kind/edited-at.ts';
@@ -34,6 +40,7 @@ interface PastRecord {
  */
 function wasTickInterrupted({ recorded, handled, editedAt, calendar, spec }: PastRecord): boolean {
   const isCalendarSlot = isSlotOf(calendar, handled);
+  // Without a known edit, the tick must have started exactly the recorded slot.
   if (editedAt === undefined) return isCalendarSlot && recorded === handled;
   // The edit may have removed the slot from the calendar. The usual controller starts only slots of the spec.
   return isCalendarSlot || !isSlotOf(spec, handled);
@@ -44,7 +51,7 @@ function firstDueTime(record: PastRecord): number {
   const { handled, editedAt, spec } = record;
   // The slots since the interrupted tick are due, except those before an edit, which may have added them.
   if (wasTickInterrupted(record)) return later(handled, editedAt) + 1;
-  // After a hand-back, the record counts as missing.
+  // The schedule was handed back and then over again. The spec applied in between, so its next slot is the first due.
   return nextSlotOfSpec(spec, handled);
 }
 
@@ -53,13 +60,17 @@ function firstDueTime(record: PastRecord): number {
  * and the commit that resumes it moves the time to 06:00. The run is still due, under the slot of 18:00.
  */
 function isMovedAfterPassing({ recorded, handled, editedAt, calendar }: PastRecord): boolean {
-  if (isSlotOf(calendar, recorded) || exclusionAt(calendar, recorded) !== undefined) return false;
+  const isStillInCalendar = isSlotOf(calendar, recorded);
+  const isExcludedNow = exclusionAt(calendar, recorded) !== undefined;
+  if (isStillInCalendar || isExcludedNow) return false;
   if (editedAt === undefined || editedAt >= recorded) return true;
-  // Removing an annotation may leave the time of an earlier edit. A time from before the last run therefore counts
-  // only if that run fits the calendar, as when its tick was killed before it updated the record.
-  return editedAt <= handled && !isSlotOf(calendar, handled);
+  // The last known edit came before the slot. But an edit that only removes an annotation may leave no time. If the
+  // last run came after the known edit and is no slot of the calendar, there must have been such a later edit.
+  const hasUntimedEdit = editedAt <= handled && !isSlotOf(calendar, handled);
+  return hasUntimedEdit;
 }
 
+/** Returns undefined if the record is missing or names a future slot, or if the schedule is invalid. */
 function readPastRecord(schedule: Schedule, handled: Instant, now: Instant): PastRecord | undefined {
   const { object, timing } = schedule;
   const recorded = recordedNextSlot(object);
@@ -87,11 +98,15 @@ export function withSlotsDueAfterEdit(
 ): Schedule {
   const { schedule, proved } = subject;
   if (!keepsNextSlot(subject)) return schedule;
-  const record = readPastRecord(schedule, later(schedule.anchor, proved), now);
+  // `proved` is a slot that has a run, but that the status has not recorded yet.
+  const handled = later(schedule.anchor, proved);
+  const record = readPastRecord(schedule, handled, now);
   if (record === undefined) return schedule;
   if (record.recorded <= record.handled) {
     const basesAfter = boundBefore(firstDueTime(record), now, graceSeconds);
     return { ...schedule, timing: { ...schedule.timing, basesAfter } };
   }
-  return isMovedAfterPassing(record) ? { ...schedule, pin: { at: record.recorded, alone: false } } : schedule;
+  if (!isMovedAfterPassing(record)) return schedule;
+  // With `alone: false`, later slots become due as usual, even if the pinned one has not run.
+  return { ...schedule, pin: { at: record.recorded, alone: false } };
 }

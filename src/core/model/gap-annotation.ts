@@ -1,4 +1,7 @@
-/** Stores the gaps on the Lease of the ticks, as ISO 8601 intervals with spaces between them. */
+/**
+ * Reads and writes the gaps, the periods without a completed tick. They are stored in an annotation of the Lease that
+ * ticks lock, as intervals with spaces between them, such as `2027-01-04T20:00:00Z/2027-01-05T06:00:00Z`.
+ */
 
 import { GAPS_ANNOTATION } from '#core/object/annotations.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -14,7 +17,9 @@ export function gapsIn({ metadata }: KubeObject): readonly Period[] {
   });
 }
 
-/** A Lease that has never had a gap gets no annotation. */
+/**
+ * The annotation to write, or none if the Lease already has these gaps. So a Lease that has never had a gap gets none.
+ */
 export function gapAnnotations(lease: KubeObject, gaps: readonly Period[]): Record<string, string> {
   const text = gaps.map(({ from, to }) => `${formatInstant(from)}/${formatInstant(to)}`).join(' ');
   const stored = lease.metadata.annotations?.[GAPS_ANNOTATION] ?? '';

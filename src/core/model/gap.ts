@@ -9,12 +9,17 @@ import { type Period, secondsOf } from './period.ts';
 
 /** How far apart a gap and its repetition may be. A weekend's stop repeats after seven days. */
 const REPEAT_SECONDS = 8 * DAY;
+/** Two gaps end at about the same time of day if they are this close, such as 06:00 on Monday and 07:30 on Tuesday. */
 const SAME_TIME_SECONDS = 2 * HOUR;
 /** The weekly summary looks back eight days, and compares those gaps with earlier ones. */
 const KEEP_SECONDS = 2 * REPEAT_SECONDS;
+/** Bounds the annotation in which the gaps are stored. */
 const MAX_GAPS = 100;
 
-/** Adds the gap that this tick ends if it is long, and drops those that are old or in the future. Oldest first. */
+/**
+ * Returns the gaps to store, oldest first. It adds the one that this tick ends if that lasted at least an hour, and
+ * drops those that are old or in the future.
+ */
 export function withLatestGap(stored: readonly Period[], latest: Period | undefined, now: Instant): Period[] {
   const kept = stored.filter(({ to }) => to <= now && now - to <= KEEP_SECONDS);
   if (latest === undefined || secondsOf(latest) < HOUR) return kept;

@@ -18,14 +18,17 @@ export interface RunChange {
 
 export type RunChangeResult =
   | { readonly ok: true; readonly run: KubeObject }
-  /** Names options in backticks, and quotes none of their values. */
+  /** `problem` is a message for the user. It names options in backticks, and never quotes variables or arguments. */
   | { readonly ok: false; readonly problem: string };
 
 export function changesRun({ env = {}, args }: RunChange): boolean {
   return Object.keys(env).length > 0 || args !== undefined;
 }
 
-/** A run with a controller is never one, because it may have got the mark from its schedule's template. */
+/**
+ * The annotation alone is not enough, because a normal run may inherit it from its schedule's template. A normal run
+ * has a controlling owner, and a changed run has none.
+ */
 export function isChangedRun(run: KubeObject): boolean {
   return run.metadata.annotations?.[CHANGED_ANNOTATION] === 'true' && controllerKeys(run).length === 0;
 }

@@ -12,7 +12,9 @@ export interface BusinessDay {
   readonly nth: number;
   /** Returns the set of a month's holidays. */
   readonly holidaysIn?: ((firstDay: number, length: number) => number) | undefined;
-  /** A run that the holidays would drop stays on the day that it has without them. */
+  /**
+   * If holidays would drop the run, it stays on its usual day instead. This is set to find the runs that are dropped.
+   */
   readonly keepsLostRun?: boolean;
 }
 
@@ -26,8 +28,10 @@ export const MAX_MOVE_DAYS = 14;
 const TWO_WEEKS = 0b0111110_0111110;
 
 function workdaysOf(firstDay: number, length: number): number {
+  // The shift makes the week begin on the month's first weekday. Five such weeks cover any month.
   const firstWeek = (TWO_WEEKS >> weekdayOf(firstDay)) & 0b1111111;
   const fiveWeeks = firstWeek | (firstWeek << 7) | (firstWeek << 14) | (firstWeek << 21) | (firstWeek << 28);
+  // The lowest `length` bits.
   const allDaysOfMonth = -1 >>> (32 - length);
   return fiveWeeks & allDaysOfMonth;
 }
@@ -37,6 +41,7 @@ function workdaysOf(firstDay: number, length: number): number {
  */
 function nthDay(days: number, nth: number): number | undefined {
   const outermost = nth > 0 ? lowestBit : highestBit;
+  // Remove the n - 1 days nearest to that end of the month. The nearest one left is the nth.
   let left = days;
   for (let count = 1; count < Math.abs(nth) && left !== 0; count++) left &= ~(1 << outermost(left));
   return left === 0 ? undefined : outermost(left);

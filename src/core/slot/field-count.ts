@@ -1,6 +1,11 @@
 /**
- * Advice for an expression that does not have five fields. An advised expression is valid, and has the same times as
- * the original, unless the advice states the difference.
+ * Writes the advice in the syntax error for a cron expression that does not have five fields. Such an expression
+ * usually comes from another scheduler:
+ * - AWS: five fields and a year, as in `0 3 ? * 2 *`. Sunday is 1.
+ * - Quartz: seconds, five fields and an optional year, as in `0 0 3 ? * 2`. Sunday is 1.
+ * - Spring: seconds and five fields, as in `0 0 3 * * 1`. Monday is 1, as in cron.
+ *
+ * An advised expression is valid, and has the same times as the original, unless the advice states the difference.
  */
 
 import { CRON_ANNOTATION, EXCEPT_ANNOTATION } from '#core/object/annotations.ts';
@@ -46,6 +51,7 @@ function convert(fields: Fields, numbering: Numbering): Fields | undefined {
   return weekdays === undefined ? undefined : [minute, hour, day, month, weekdays];
 }
 
+/** Adds what dropping the seconds changes. If they are not one number, as in `0,30`, no five fields are equivalent. */
 function withSecondsNote(advice: string, seconds: string): string {
   if (!/^[0-5]?\d$/.test(seconds)) return NO_SECONDS;
   return Number(seconds) === 0
@@ -64,7 +70,7 @@ function awsFix(fields: Fields, target: Target): string {
   return `this is the syntax of AWS, which adds a year and counts Sunday as 1; ${withYearNote(advice, fields[5] ?? '*')}`;
 }
 
-/** Six fields with a `?` may also come from Spring. */
+/** Six fields with a `?` may also come from Spring, so the advice gives both readings if they differ. */
 function quartzFix([seconds = '', ...rest]: Fields, target: Target): string {
   const five = rest.slice(0, 5);
   const year = rest[5];
@@ -74,11 +80,15 @@ function quartzFix([seconds = '', ...rest]: Fields, target: Target): string {
     return `there is no field for seconds; ${withSecondsNote(spring, seconds)}`;
   const ifSpring = spring === undefined ? '' : `; if it comes from Spring, ${spring}`;
   const advice = `${quartz ?? BY_HAND}${ifSpring}`;
-  const limited = withSecondsNote(withYearNote(advice, year ?? '*'), seconds);
-  return `this is the syntax of Quartz, which adds seconds and counts Sunday as 1; ${limited}`;
+  const adviceWithNotes = withSecondsNote(withYearNote(advice, year ?? '*'), seconds);
+  return `this is the syntax of Quartz, which adds seconds and counts Sunday as 1; ${adviceWithNotes}`;
 }
 
-/** Without a `?`, the scheduler is unknown. All count weekdays like cron, but they begin a step on different days. */
+/**
+ * Six fields without a `?` come from an unknown scheduler: either the first is the seconds, or the last is extra. Such
+ * schedulers count weekdays like cron. But they differ in where a step of weekdays begins, and in how two day fields
+ * combine, so these cases are not converted.
+ */
 function sixFieldsFix(fields: Fields, target: Target): string {
   const [seconds = '', ...rest] = fields;
   const [, , day, , weekday = ''] = rest;
@@ -92,16 +102,20 @@ function sixFieldsFix(fields: Fields, target: Target): string {
   return withoutLast === undefined ? ifSeconds : `${ifSeconds}; if the last field is extra, ${withoutLast}`;
 }
 
+/** For `0 3, 15 * * *`, in which the space splits a list into two fields. */
 function spacedListFix(joined: Fields, target: Target): string {
   const advice = joined.length === 5 ? adviceToUse(joined, target) : undefined;
   return `a list has no space before or after a comma; ${advice ?? 'remove the spaces'}`;
 }
 
+/** Returns the advice for the words of an expression, which are more or fewer than five. */
 export function fieldCountFix(written: Fields, target: Target): string {
   const { zoneField } = target.dialect;
+  // A zone prefix that was not accepted counts as a field. `zoneField` is empty if the kind has no field for the zone.
   if (/^(?:cron_)?tz=/i.test(written[0] ?? ''))
     return zoneField === '' ? 'use an upper-case prefix: `CRON_TZ=`' : `set the zone in ${zoneField}`;
   if (written.length < 5) return 'use `*` for a field that may have any value, as in `0 3 * * *`';
+  // AWS wraps its expressions in `cron(...)`.
   const text = written.join(' ').replace(/^cron\((.*)\)$/, '$1');
   const fields = splitWords(text);
   const joined = splitWords(text.replace(/ ?, ?/g, ','));

@@ -1,11 +1,16 @@
-/** Converts the day of week of another scheduler's expression, so that it names the same days here. */
+/**
+ * Converts the day of week in an expression of Quartz, AWS or Spring, so that it names the same days in cron, where
+ * Sunday is 0. For example, Quartz's `2-6` becomes `1-5`. `field-count.ts` uses this to advise a valid expression.
+ */
 
 import { fieldBits, STAR_BIT, WEEKDAY_NAMES, WEEKDAYS_TO_6 } from './field.ts';
 
 /** Quartz and AWS count from 1 for Sunday. Spring counts from 1 for Monday, and also reads 0 as Sunday. */
 export type Numbering = 'quartz' | 'spring';
 
+/** Such as `6L` or `FRI#3`. It captures the weekday and the suffix. */
 const LAST_OR_NTH = /^([0-7]|[A-Z]{3})(L|#[1-5])$/;
+/** Such as `MON`, `2-6` or `2-6/2`. It captures the first value, the last value and the step. */
 const RANGE = /^(\*|\w+)(?:-(\w+))?(?:\/([1-9]))?$/;
 
 /** A name or a digit as a number of the other scheduler. */
@@ -43,6 +48,7 @@ function rangeBits(element: string, numbering: Numbering): number | undefined {
 
 /** Writes weekdays as ranges and single days, such as `0,4-6`. */
 function listOf(bits: number): string {
+  // One digit for each day from Sunday on, such as `1000111`. Each run of ones becomes an element of the list.
   const flags = WEEKDAY_NAMES.map((_, weekday) => (bits >> weekday) & 1).join('');
   const runs = [...flags.matchAll(/1+/g)].map(({ index, 0: run }) =>
     run.length === 1 ? `${index}` : `${index}-${index + run.length - 1}`,
@@ -65,8 +71,9 @@ function convertElement(element: string, numbering: Numbering): string | undefin
   }
   const bits = rangeBits(element, numbering);
   if (bits === undefined) return undefined;
+  // The days that cron would read in the same text.
   const bitsHere = fieldBits(element, 0, element.length, WEEKDAYS_TO_6) & ~STAR_BIT;
-  // A calendar reads `SUN` at the end of a range as 7, and a spec as 0.
+  // A range that ends with `SUN` is always rewritten, because a calendar reads that as 7, and `spec.schedule` as 0.
   const meansSameHere = bitsHere === bits && !element.includes('-SUN');
   return meansSameHere ? element : listOf(bits);
 }

@@ -1,21 +1,24 @@
 /**
- * Adds the `install` command to a message that asks for a chart value. Such a message says "the chart's value KEY". It
- * may have been stored in a status by a tick, so the text is all that a later command has.
+ * Adds the command that sets a chart value to a message that asks for one. For example, "the chart's value
+ * health.podLogs" becomes "the chart's value health.podLogs (minutehand install --set health.podLogs=true)".
+ *
+ * It searches the text for these words, because a tick may have stored the message in a status, and the text is then
+ * all that a later command has.
  */
 
 import { shell } from './shell-quote.ts';
 
-/** What has made an installation, if a command of Minutehand changes it: `install`, or `install --export`. */
+/** The command that made the installation: `minutehand install`, or `minutehand install --export`. */
 export type Installer = 'install' | 'export';
 
-/** A value alone changes nothing, because the cluster gets the generated files. */
+/** In an export, an edit of values.yaml alone changes nothing, because the cluster gets the files generated from it. */
 const EXPORT_STEPS = 'edit values.yaml, run minutehand install --export DIR, and apply the result';
 /** The start of the advice that this file adds. A message that passes here twice must not get it twice. */
 const EXISTING_ADVICE = /^ \((?:minutehand install |edit values\.yaml, )/;
 
 /**
- * Matches "the chart's value health.podLogs", and captures the key. It also matches "the chart's values", without a
- * key.
+ * Matches "the chart's value health.podLogs", and captures the key. The match includes a following " or backups.claim"
+ * or "=true", so that the advice comes after it. It also matches "the chart's values", without a key.
  */
 const NAMED_VALUE = /the chart's (?:value `?([\w.-]*\w)`?(?: or backups\.claim|=true)?|values\b)/g;
 
@@ -30,7 +33,11 @@ function commandFor(key: string | undefined, namespace: string): string {
   return shell`minutehand install --set ${setting}`;
 }
 
-/** @param namespace that of the schedule, if the message is about one */
+/**
+ * @param installer undefined if neither command is known to have made the installation, which leaves the message as it
+ * is
+ * @param namespace that of the schedule, if the message is about one
+ */
 export function withInstallCommand(
   message: string,
   installer: Installer | undefined,

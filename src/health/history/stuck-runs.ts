@@ -1,6 +1,10 @@
 /**
- * Records the slots that a stuck run blocks as missed. Slots blocked by a normal overrun stay skipped. In this file,
- * `stored` is the history as the previous tick left it.
+ * Marks stuck runs in the run history, and records the slots that they block as missed. For example, an hourly job's
+ * run of 03:00 blocks the slots of 04:00 and 05:00. If the run is only slow, they stay skipped. If it is stuck, as when
+ * its pod fits no node, they become missed.
+ *
+ * `record-slots.ts` calls `withStuckRuns` on the records that a tick is about to store. In this file, `stored` is the
+ * history as the previous tick left it, and `view` is what this tick knows of the schedule.
  */
 
 import { STUCK_SECONDS } from '#core/decide/stuck-run.ts';
@@ -26,7 +30,10 @@ function markedAsStuck(record: SlotRecord): SlotRecord {
   return wasStuck(record) ? record : { ...record, cause: storedCause(stuckCause(record.cause)) };
 }
 
-/** Whether an unfinished run still has a problem, long after it should have ended. */
+/**
+ * Whether an unfinished run still has a problem, although it is far overdue and has taken twice as long as any normal
+ * success.
+ */
 function isLongStuck(record: SlotRecord, stored: readonly SlotRecord[], { now, next }: SeriesView): boolean {
   const { outcome, cause, slot, startedAt = slot } = record;
   if (outcome !== 'running' || cause === undefined) return false;
@@ -56,12 +63,14 @@ function withEarlierProblem(record: SlotRecord, stored: readonly SlotRecord[], v
   if (record.isManual) return record;
   if (isLongStuck(record, stored, view)) return markedAsStuck(record);
   const { outcome, seconds, cause } = record;
+  // A run that has no problem now may have been stuck earlier, unless it was too short for that.
   const mayHaveLastedLong = seconds === undefined || seconds > STUCK_SECONDS;
   const mayHaveBeenStuck = isOfRun(record) && cause === undefined && mayHaveLastedLong;
   if (mayHaveBeenStuck) return withStoredStuckCause(record, stored);
   return outcome === 'skipped' ? missedIfItHadProblem(record, stored) : record;
 }
 
+/** Whether the slot was skipped because an earlier run was still active. */
 function isBehindActiveRun(record: SlotRecord): boolean {
   return reasonOf(record) === 'busy';
 }
@@ -76,17 +85,17 @@ function isBehindStuckRun(record: SlotRecord): boolean {
  */
 function withBlockedSlots(records: readonly SlotRecord[], view: SeriesView): readonly SlotRecord[] {
   const lastRunIndex = records.findLastIndex((one) => isOfRun(one) && !one.isManual);
-  const later = records.slice(lastRunIndex + 1);
-  if (!later.some(isBehindActiveRun)) return records;
+  const afterLastRun = records.slice(lastRunIndex + 1);
+  if (!afterLastRun.some(isBehindActiveRun)) return records;
   const stuck = view.stuckRun?.();
-  // The run may have ended since its last slot was recorded.
+  // The run may have ended by now. An earlier slot that it blocked then still shows that it was stuck.
   const cause = stuck?.cause
     ? storedCause(behindStuckRunCause(stuck.cause))
-    : later.findLast(isBehindStuckRun)?.cause;
+    : afterLastRun.findLast(isBehindStuckRun)?.cause;
   if (stuck === undefined && cause === undefined) return records;
-  const lost = { outcome: 'missed', cause: cause ?? behindStuckRunCause() } as const;
-  const relabelled = later.map((one) =>
-    isBehindActiveRun(one) || isBehindStuckRun(one) ? { ...one, ...lost } : one,
+  const missed = { outcome: 'missed', cause: cause ?? behindStuckRunCause() } as const;
+  const relabelled = afterLastRun.map((one) =>
+    isBehindActiveRun(one) || isBehindStuckRun(one) ? { ...one, ...missed } : one,
   );
   return [...records.slice(0, lastRunIndex + 1), ...relabelled];
 }
@@ -96,6 +105,6 @@ export function withStuckRuns(
   records: readonly SlotRecord[],
   view: SeriesView,
 ): readonly SlotRecord[] {
-  const explained = records.map((record) => withEarlierProblem(record, stored, view));
-  return withBlockedSlots(explained, view);
+  const marked = records.map((record) => withEarlierProblem(record, stored, view));
+  return withBlockedSlots(marked, view);
 }

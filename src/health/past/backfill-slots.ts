@@ -1,4 +1,8 @@
-/** Says what is known of each slot in the range of a backfill. */
+/**
+ * Says what is known of each slot in the range of `minutehand backfill`, and what the backfill does with it. The
+ * outcome comes from the slot's runs if they still exist, or else from the run history, or else from the schedule's
+ * status.
+ */
 
 import type { Entry } from '#core/decide/settle.ts';
 import { type Backfill, createdSlots } from '#core/manual/backfill.ts';
@@ -15,7 +19,10 @@ export interface BackfillSlot {
   readonly cause?: string | undefined;
   /** The runs that the slot already has. If it has failed, only the failed ones. */
   readonly runs: readonly ObjectKey[];
-  /** `left`: a run is missing, and is left for another backfill. */
+  /**
+   * `create`: the backfill creates a run. `left`: a run is missing, but is left for another backfill. `none`: the slot
+   * gets no run.
+   */
   readonly action: 'create' | 'left' | 'none';
 }
 
@@ -31,8 +38,9 @@ function knownFromRuns(runs: readonly Run[]): Known {
 }
 
 /**
- * Whether the schedule's status shows that the slot has succeeded. The status has only the last slot and the time of
- * the last success. If a run that still exists ended at that time, the success is that run's, and not this slot's.
+ * Whether the schedule's status shows that the slot has succeeded. The status has only the last slot (the anchor) and
+ * the time of the last success. A last slot of 03:00 and a success at 03:05 suggest that this slot has succeeded. But
+ * if a run that still exists ended at 03:05, such as a manual one, the success belongs to that run.
  */
 function hasSucceededByStatus({ schedule, runs }: Entry, slot: Instant): boolean {
   const { anchor, anchorFrom, recordedSuccess = 0 } = schedule;

@@ -1,6 +1,7 @@
 /**
- * Finds the successes that a CronJob's status lacks. If the CronJob controller is busy, a short time to live deletes a
- * finished Job before the controller has seen it. Only the Job's event is left, so the run history records that.
+ * Finds the successes that a CronJob's status lacks. For example, a Job with `ttlSecondsAfterFinished: 0` succeeds at
+ * 03:01, and is deleted before a busy CronJob controller has seen that. The slot would look like a failure, and only
+ * the Job's event shows the success. `entry-health.ts` adds such runs before it judges the schedule.
  */
 
 import type { Entry } from '#core/decide/settle.ts';
@@ -13,20 +14,28 @@ import { slotInJobName } from '#health/past/failed-jobs.ts';
 import { eventTime } from '#kubernetes/pods/pod-cause.ts';
 import type { HealthContext } from './health.ts';
 
-/** Events last an hour from the end of a run. The limit keeps idle ticks from looking for them. */
+/**
+ * Kubernetes keeps an event for an hour, and this allows another hour for the run. Ticks read no events for an older
+ * slot.
+ */
 const RECENT_SECONDS = 2 * HOUR;
 
-/** The slots whose Jobs have vanished without an outcome since the history was stored. */
+/**
+ * The slots whose Jobs have vanished without an outcome. The candidates are those that the history has as running, and
+ * the anchor, which is the last slot that the CronJob's status records as started.
+ */
 function unexplainedSlots(
   { schedule, runs, isLeftToOthers }: Entry,
   context: HealthContext,
 ): readonly Instant[] {
   const { anchor, anchorFrom, recordedSuccess = 0 } = schedule;
+  // A CronJob has one series of slots, whose name is empty.
   const records = context.recordsOf('').filter(({ isManual }) => !isManual);
   const running = records.filter(({ outcome }) => outcome === 'running').map(({ slot }) => slot);
   const anchorRecord = records.find((one) => one.slot <= anchor && anchor <= one.last);
   const isAnchorNew = anchorRecord === undefined && context.now - anchor <= RECENT_SECONDS;
-  // The history tries an unknown slot again once the CronJob controller has updated the status.
+  // If the CronJob controller starts the runs (`isLeftToOthers`), a slot can be recorded as unknown before the status
+  // shows that it has started. Such a slot is checked again.
   const isAnchorRetried = anchorRecord?.outcome === 'unknown' && isLeftToOthers && !schedule.suspended;
   const lacksAnchorOutcome = anchorFrom === 'status' && (isAnchorNew || isAnchorRetried);
   const slots = lacksAnchorOutcome ? [anchor, ...running] : running;
@@ -37,6 +46,7 @@ function unexplainedSlots(
 export function withCompletedJobs(entry: Entry, context: HealthContext): Entry {
   const { apiVersion, metadata } = entry.schedule.object;
   const { ttlSeconds } = entry.schedule;
+  // `tolerance` is the allowed delay of a tick. A Job that stays for longer than that is seen by one.
   const hasShortTtl = ttlSeconds !== undefined && ttlSeconds <= context.tolerance;
   if (entry.kind.run.kind !== 'Job' || !hasShortTtl) return entry;
   const slots = unexplainedSlots(entry, context);

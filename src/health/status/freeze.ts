@@ -1,4 +1,7 @@
-/** Finds out whether a schedule's calendar lets it run at present. Its health does not change. */
+/**
+ * Finds out whether a schedule is frozen by an exclusion, or has ended because its calendar's last date has passed.
+ * `entry-health.ts` adds this to the schedule's health as a fact. It makes the schedule neither healthy nor unhealthy.
+ */
 
 import { firstOpenTime, hasEnded, withoutLimits } from '#core/slot/calendar/excluded-time.ts';
 import { withDroppedSlots } from '#core/slot/calendar/holidays.ts';
@@ -16,13 +19,16 @@ export function findFreeze(
   now: Instant,
 ): Pick<RunFacts, 'freeze' | 'isExcluded'> {
   if (!timing?.calendar?.exclusions.length) return {};
+  // Slots from before the schedule's creation or last edit count too.
   const unbounded = withoutLowerBound(timing);
   const isOver = hasEnded(unbounded, now) && firstAfter(unbounded, now) === undefined;
   if (isOver) return { freeze: { state: 'ended' } };
   // The limits are the calendar's first and last date. The time before a first date is no freeze.
   const unlimited = withoutLimits(unbounded);
+  // The end of the present exclusion. It is `now` if there is none, and undefined if no end is found.
   const until = firstOpenTime(unlimited, now);
   if (until === undefined || until === now) return {};
+  // If this exclusion drops any slot, it drops the one just before or just after now.
   const allSlots = withDroppedSlots(unlimited);
   const nearestSlots = [latestAtOrBefore(allSlots, now), firstAfter(allSlots, now)];
   const isInThisExclusion = (slot: Instant | undefined): boolean =>

@@ -1,6 +1,11 @@
 /**
- * Says why the pod of a failed run is gone, and how to keep the next one. The run history stores that note with the
- * cause, because the Job and the settings may be different by the time of a reminder.
+ * Adds a note to the cause of a failed run whose pod is gone, and with it the log. The note says what deleted the pod,
+ * and how to keep the next one. For example: "BackoffLimitExceeded; its pod is gone: restartPolicy: OnFailure deletes
+ * failed pods with their logs; to keep them, set restartPolicy: Never".
+ *
+ * The health checks and the run history call `withGonePod`. The history stores the note with the cause, because the Job
+ * and the settings may be different by the time of a reminder. A cause is plain text whose parts are joined by "; ", so
+ * the rules here match its words.
  */
 
 import { startOfRun } from '#core/decide/stuck-run.ts';
@@ -22,7 +27,9 @@ import { restartsInPlace } from './retry.ts';
 import type { RunSeries } from './run-series.ts';
 
 interface Failure {
+  /** `series.object` is the schedule, such as a CronJob. */
   readonly series: RunSeries;
+  /** `run.object` is a placeholder of another kind than `Job` if only the history still knows the run. */
   readonly run: Run;
   /** The Job controller's reason. Without one, the Job may have been deleted before it ended. */
   readonly reason: string | undefined;
@@ -47,22 +54,29 @@ const NO_HISTORY: Deleter = {
   seconds: 0,
 };
 
-/** Events about a pod's deletion are not Warning events, and a drain emits no Warning event. */
+/**
+ * The note if no setting explains the missing pod. It lists the possibilities, because a deletion or a drain leaves no
+ * Warning event that would say which one it was.
+ */
 const REMOVED = 'it was deleted or removed from its node, as in a drain, a preemption or a scale-down';
 const CHECK_NODES = 'check what happened to the nodes';
 const REPLACED =
   'concurrencyPolicy: Replace deletes a run that lasts until the next slot; to let it finish, set Forbid';
 
-/** An exit with a reason or a message, or the stop of the pod by Kubernetes. */
+/**
+ * Matches a cause that already has an error: an exit with a reason or a message, or the stop of the pod by Kubernetes.
+ */
 const NAMES_ERROR = /exited with \d+( \(|[^;:]*: )|the pod was stopped|\b(Evicted|Preempting): /;
 /**
- * The parts of a cause that happened after the pod started. Only these are kept beside the note. A pod that cannot
- * start does not fail its Job, so an earlier problem such as a failed image pull had passed.
+ * Matches the parts of a cause that happened after the pod had started, such as `container main exited with 1`. Only
+ * these are kept beside the note. An earlier problem, such as a failed image pull, must have passed, because a pod that
+ * cannot start does not fail its Job.
  */
 const AFTER_START =
   /container \S+ exited with \d+|(a deleted pod reported )?NodeNotReady[^;]*|(Container|Pod) [^;]* FailJob rule/g;
 /** The default cause that the run history records for a deleted run. */
 const ONLY_DELETED = /^the run was deleted/;
+/** Matches the cause of a pod that Kubernetes has evicted or preempted. A retry would probably have succeeded. */
 const DISRUPTION = /EvictionByEvictionAPI|PreemptionByScheduler|DeletionBy\w+|Evicted: The node was low/;
 
 /** The Job's own setting, or its template's once the Job is gone. */
@@ -75,7 +89,8 @@ function jobSetting({ series, run }: Failure, name: string): Json | undefined {
 function hasExpired({ series, run, reason, context }: Failure, ttl: number): boolean {
   if (run.finishedAt !== undefined) return run.finishedAt + ttl <= context.now;
   const wasSeen = context.recordsOf(series.name).some((one) => one.slot === run.slot && one.startedAt);
-  // Ticks that saw the Job run would also have seen it fail, unless its time to live is short.
+  // If ticks saw the Job run and its time to live is long, they would also have seen it fail. If they saw no failure,
+  // something else has deleted it. `tolerance` is the allowed delay of a tick, in seconds.
   const wasDeletedUnfinished = wasSeen && reason === undefined && ttl > context.tolerance;
   if (wasDeletedUnfinished) return false;
   const startedAt = startOfRun(run) ?? 0;
@@ -92,12 +107,14 @@ function jobDeleters(failure: Failure): readonly Deleter[] {
   return [...found, { setting, fix: 'raise ttlSecondsAfterFinished', seconds: ttl }];
 }
 
-/** Names the settings that delete the pod first. */
+/** Names the settings that delete the pod soonest, and says how to change them. Undefined if no setting deletes it. */
 function deletingSettingsText(failure: Failure): string | undefined {
   const { series, reason } = failure;
   const ofJob = jobDeleters(failure);
-  const mayHaveRestarted = reason === undefined ? ofJob.length > 0 : reason === 'BackoffLimitExceeded';
-  const deletesPod = mayHaveRestarted && restartsInPlace(series.object);
+  // With `OnFailure`, the Job controller deletes the pod when its retries are used up. If the reason is unknown, that
+  // is assumed for a Job that was deleted by a setting for finished Jobs.
+  const mayHaveUsedUpRetries = reason === undefined ? ofJob.length > 0 : reason === 'BackoffLimitExceeded';
+  const deletesPod = mayHaveUsedUpRetries && restartsInPlace(series.object);
   const all = deletesPod ? [ON_FAILURE, ...ofJob] : ofJob;
   const earliest = all.filter(({ seconds }) => all.every((other) => seconds <= other.seconds));
   if (earliest.length === 0) return undefined;
@@ -129,11 +146,13 @@ function hasLostPod({ series, run, reason, context }: Failure): boolean {
   return pods?.every(({ status }) => textMember(status, 'phase') === 'Succeeded') ?? false;
 }
 
+/** The text of the note, or undefined if nothing shows that the pod is gone. */
 function whyGone(failure: Failure, cause: string): string | undefined {
   if (wasReplaced(failure)) return REPLACED;
   const settings = deletingSettingsText(failure);
-  if (settings !== undefined || !hasLostPod(failure)) return settings;
-  // The pod may have been removed long after its own failure.
+  if (settings !== undefined) return settings;
+  if (!hasLostPod(failure)) return undefined;
+  // The container failed by itself and its pod was removed later, so advice about retries or nodes would mislead.
   if (namesExit(cause)) return `${REMOVED}; the chart's value health.podLogs keeps the end of a log`;
   return `${REMOVED}; ${retryAdvice(failure) ?? CHECK_NODES}`;
 }
@@ -146,7 +165,10 @@ function joined(...parts: readonly (string | undefined)[]): string {
   return parts.filter(Boolean).join('; ');
 }
 
-/** The deadline includes the time in which the pod could not start. More time does not help such a pod. */
+/**
+ * Adds the note for a Job that has reached its `activeDeadlineSeconds`. It advises a longer deadline only if the cause
+ * names no other problem. More time does not help a pod that could not start.
+ */
 function withDeadlineNote(found: CauseAndLogs, failure: Failure): CauseAndLogs {
   const deadline = jobSetting(failure, 'activeDeadlineSeconds');
   if (typeof deadline !== 'number' || found.logs !== undefined) return found;
@@ -155,15 +177,17 @@ function withDeadlineNote(found: CauseAndLogs, failure: Failure): CauseAndLogs {
   return { ...found, cause: joined(found.cause, note, advice) };
 }
 
-/** Whether the cause has an error, or a log that can still be read. */
+/** Whether the cause needs no note, because it has an error, or a log that can still be read. */
 function isExplained({ cause = '', logs, logTail }: CauseAndLogs, failure: Failure): boolean {
   if (NAMES_ERROR.test(cause) || logTail?.lines.length) return true;
-  // Without a sign that the Job has failed, its pod may never have started.
-  const isBare = ONLY_DELETED.test(cause) || namesOnlyLimits(cause) || namesExit(cause);
-  if (failure.reason === undefined && !isBare) return true;
+  // Without a sign that the Job has failed, a cause such as a failed image pull is the whole explanation: the pod may
+  // never have started. A deletion, a limit such as `backoffLimit` or a mere exit code leaves the error open.
+  const leavesErrorOpen = ONLY_DELETED.test(cause) || namesOnlyLimits(cause) || namesExit(cause);
+  if (failure.reason === undefined && !leavesErrorOpen) return true;
   // A tick can still see the pod of a Job that is being deleted, but its log will be gone when the user looks.
   if (logs === undefined || failure.run.terminating) return false;
-  return !jobDeleters(failure).includes(NO_HISTORY);
+  const isAboutToBeDeleted = jobDeleters(failure).includes(NO_HISTORY);
+  return !isAboutToBeDeleted;
 }
 
 function withCronJobNote(found: CauseAndLogs, failure: Failure): CauseAndLogs {
@@ -174,14 +198,17 @@ function withCronJobNote(found: CauseAndLogs, failure: Failure): CauseAndLogs {
     return { ...found, cause: joined(cause.replace(/\.$/, ''), retry) };
   const why = isExplained(found, failure) ? undefined : whyGone(failure, cause);
   if (why === undefined) return found;
-  const known = cause.match(AFTER_START) ?? [];
-  return { cause: joined(failure.reason, ...known, GONE_NOTE + why), logTail };
+  const partsAfterStart = cause.match(AFTER_START) ?? [];
+  return { cause: joined(failure.reason, ...partsAfterStart, GONE_NOTE + why), logTail };
 }
 
-/** The settings of the Jobs that a driver or an operator creates are not known here. */
+/**
+ * For a schedule other than a CronJob, a driver or an operator creates the Jobs. Their settings are not known here, so
+ * the note names none.
+ */
 function withOtherKindNote(found: CauseAndLogs, failure: Failure): CauseAndLogs {
-  const isBare = failure.reason === 'BackoffLimitExceeded' && namesOnlyLimits(found.cause);
-  if (!isBare || !hasLostPod(failure)) return found;
+  const namesOnlyBackoffLimit = failure.reason === 'BackoffLimitExceeded' && namesOnlyLimits(found.cause);
+  if (!namesOnlyBackoffLimit || !hasLostPod(failure)) return found;
   return { ...found, cause: joined(found.cause, GONE_NOTE + REMOVED, CHECK_NODES) };
 }
 
@@ -203,7 +230,10 @@ export function jobLogsCommand({ metadata }: KubeObject): string {
   return shell`kubectl logs -n ${metadata.namespace ?? 'default'} job/${metadata.name} --all-containers`;
 }
 
-/** Gives a command to a reader who may have the permission that Minutehand lacks. The history does not store this. */
+/**
+ * If Minutehand could not read the pods of a Job, this says so, and adds a `kubectl logs` command. The user may have
+ * the permission that Minutehand lacks. The history does not store this.
+ */
 export function withUnreadPods(
   found: CauseAndLogs,
   series: RunSeries,

@@ -1,4 +1,7 @@
-/** Finds the error of the last attempt of a Job that is trying again. */
+/**
+ * Finds the error of the last attempt of a Job that is trying again. The health checks and the run history use it to
+ * explain an unfinished run, which would otherwise only look slow.
+ */
 
 import { startOfWork } from '#core/decide/stuck-run.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -9,9 +12,9 @@ import { type CauseAndLogs, logTailOf, podsOfRun } from './causes.ts';
 import type { HealthContext } from './health.ts';
 import type { RunSeries } from './run-series.ts';
 
-/** A health check drops the templates of Jobs, so the policy comes from the schedule. */
+/** The path of the policy in a CronJob's spec. The Job has it too, but Jobs are read without their pod templates. */
 const RESTART_POLICY = ['jobTemplate', 'spec', 'template', 'spec', 'restartPolicy'];
-/** Most Jobs end sooner, so their pods are not read. */
+/** The age from which a Job is checked for restarts. Most Jobs end sooner, which saves reading their pods. */
 const MIN_AGE_SECONDS = 60;
 
 /** Whether a failed container is restarted in its pod, instead of getting a new pod. */
@@ -19,7 +22,10 @@ export function restartsInPlace(schedule: KubeObject): boolean {
   return valueAt(schedule.spec, RESTART_POLICY) === 'OnFailure';
 }
 
-/** The Job's status counts failed pods. Only the pod itself shows that a container was restarted. */
+/**
+ * The pods that may show a failed attempt. With `restartPolicy: Never`, that is an ended pod, which the Job's status
+ * counts. With `OnFailure`, it is a restart inside the live pod, which only the pod shows.
+ */
 function podsWithAttempts(
   series: RunSeries,
   run: Run,

@@ -1,4 +1,7 @@
-/** Describes one schedule's week, from its health and its run history. */
+/**
+ * Describes one schedule's week for the weekly summary, from its present health (`row`) and its run history.
+ * `send-summary.ts` calls `scheduleWeek` for each schedule, and `judgeWeek` combines the results.
+ */
 
 import { createdAt } from '#core/decide/stuck-run.ts';
 import { type AnyEntry, triggersOf } from '#core/forecast/entries.ts';
@@ -77,6 +80,7 @@ export function scheduleWeek(
   const week = weekBefore(now);
   const { key, state, message, cause, logs, history } = row;
   const { labels = {} } = object.metadata;
+  // A trigger is one cron expression of the schedule. It has the name of the series that records its slots.
   const triggers = triggersOf(entry);
   const allSeries = (history?.series ?? []).map((series) => ({
     ...series,
@@ -85,6 +89,7 @@ export function scheduleWeek(
   const created = createdAt(object);
   const tally = tallyWeek(allSeries, week, created, stops);
   const isCreatedAfterWeek = created !== undefined && created >= week.to;
+  // Only a kind whose Backups can have restore tests has `restoreEvidence`.
   const hasBackups = entry?.decision !== undefined && entry.schedule.restoreEvidence !== undefined;
   return {
     ...tally,

@@ -1,4 +1,11 @@
-/** Counts one schedule's slots in a week, from its run history. */
+/**
+ * Sums up one schedule's run history for the weekly summary: the number of slots with each outcome, their causes, and
+ * the incidents. `scheduleWeek` calls `tallyWeek` once for each schedule.
+ *
+ * The history consists of series, and a series of records. Most schedules have one series, but K8up's Schedule has one
+ * for its backups, one for its checks, and so on. A record stands for one slot or manual run, or for several in a row
+ * with the same outcome.
+ */
 
 import type { Period } from '#core/model/period.ts';
 import type { Timing } from '#core/slot/timing.ts';
@@ -10,11 +17,16 @@ import { findIncidents, type Incident, isLost, isStuckSuccess } from './incident
 import { partWithin, slotsIn } from './period.ts';
 import { withRoutineStops } from './routine-stops.ts';
 
+/** The most causes of each sort that are kept, because the summary must fit into a chat message. */
 const MAX_CAUSES = 3;
 
 /**
- * The number of scheduled slots with each outcome. `lost` (see `isLost`) is a part of `missed` and `skipped`, and
- * `stuck` is the part of `succeeded` that ended far too late. Manual runs count only in `manual` and `manualFailed`.
+ * Each scheduled slot counts under its outcome, such as `succeeded` or `missed`. Two numbers count some of them again:
+ * - `lost`: the missed slots, and those that were skipped behind a predecessor without a success, or behind a stuck
+ *   member of their concurrency group.
+ * - `stuck`: the successful runs that ended long after their next slot.
+ *
+ * Manual runs have no slot. `manual` counts all of them, and `manualFailed` those that failed.
  */
 export type WeekCounts = Record<SlotOutcome | 'lost' | 'stuck' | 'manual' | 'manualFailed', number>;
 
@@ -25,10 +37,11 @@ export function noCounts(): WeekCounts {
 
 export interface Tally {
   readonly counts: WeekCounts;
-  /** The distinct causes, newest first. `skipped` leaves out the lost slots, and those of a suspension or a routine stop. */
+  /** The distinct causes of the failed, the lost and the skipped slots (see `isSkipWorthListing`), newest first. */
   readonly causes: Readonly<Record<'failed' | 'lost' | 'skipped', readonly string[]>>;
+  /** An incident is all failed, lost and stuck slots between two normal successes. */
   readonly incidents: readonly Incident[];
-  /** Set if the week has earlier slots, which the history does not reach. */
+  /** The time at which the history begins. Set only if the week has slots before it, which the counts then lack. */
   readonly recordedSince: Instant | undefined;
 }
 
@@ -38,18 +51,23 @@ export interface TimedSeries extends SeriesHistory {
   readonly timing: Timing | undefined;
 }
 
-function isPlainSkip(record: SlotRecord): boolean {
+/**
+ * Whether the summary lists this cause under the skips. Lost slots, suspensions and routine stops have their own lines.
+ */
+function isSkipWorthListing(record: SlotRecord): boolean {
   if (record.outcome !== 'skipped' || isLost(record)) return false;
   const reason = reasonOf(record);
   return reason !== 'suspended' && reason !== 'routineStop';
 }
 
+/** Returns the causes, newest first. Of several that differ only in details such as pod names, it keeps the newest. */
 function distinctCauses(records: readonly SlotRecord[]): readonly string[] {
   const newestFirst = records.toSorted((a, b) => b.last - a.last);
   // A cause can end with a `kubectl logs` command. It is dropped, because its pod is gone within days.
   const causes = newestFirst.flatMap(({ cause }) => (cause ? splitLogs(cause).text : []));
-  const groups = Map.groupBy(causes, normalizedCause);
-  return [...groups.values()].flatMap(([newest]) => newest ?? []).slice(0, MAX_CAUSES);
+  const similarCauses = Map.groupBy(causes, normalizedCause);
+  const newestOfEach = [...similarCauses.values()].flatMap(([newest]) => newest ?? []);
+  return newestOfEach.slice(0, MAX_CAUSES);
 }
 
 function countRecords(records: readonly SlotRecord[]): WeekCounts {
@@ -67,10 +85,38 @@ function countRecords(records: readonly SlotRecord[]): WeekCounts {
 /** Whether the period has slots from before the history began. Without a timing, it is assumed to have some. */
 function lacksEarlySlots({ since, timing }: TimedSeries, { from, to }: Period): boolean {
   if (since <= from) return false;
-  return timing === undefined || slotsIn(timing, from, Math.min(since, to), 1) > 0;
+  if (timing === undefined) return true;
+  const unrecordedUntil = Math.min(since, to);
+  const countLimit = 1;
+  return slotsIn(timing, from, unrecordedUntil, countLimit) > 0;
 }
 
-function recordsIn({ records, timing }: TimedSeries, week: Period, stops: readonly Period[]): SlotRecord[] {
+/**
+ * Returns the time from which every series is recorded, or undefined if no slot of the week is lacking. Suppose that
+ * the week begins on Monday, and the history of a daily job on Thursday. If the job was created on Thursday, nothing
+ * is lacking. If it is a month old, the result is Thursday.
+ */
+function lateHistoryStart(
+  allSeries: readonly TimedSeries[],
+  week: Period,
+  createdAt: Instant | undefined,
+): Instant | undefined {
+  // A schedule's first slot is after the second of its creation.
+  const afterCreation = createdAt && instant(createdAt + 1);
+  const from = later(week.from, afterCreation);
+  const isCreatedAfterWeek = from >= week.to;
+  if (isCreatedAfterWeek) return undefined;
+  const lateSeries = allSeries.filter((series) => lacksEarlySlots(series, { from, to: week.to }));
+  if (lateSeries.length === 0) return undefined;
+  return instant(Math.max(...lateSeries.map(({ since }) => since)));
+}
+
+/** Cuts the records to the week, and turns the slots that a routine stop has cost into skipped ones. */
+function recordsInWeek(
+  { records, timing }: TimedSeries,
+  week: Period,
+  stops: readonly Period[],
+): SlotRecord[] {
   const ofWeek = records.flatMap((record) => partWithin(record, week, timing));
   return ofWeek.flatMap((record) => withRoutineStops(record, stops, timing));
 }
@@ -89,23 +135,17 @@ export function tallyWeek(
   createdAt: Instant | undefined,
   stops: readonly Period[] = [],
 ): Tally {
-  const bySeries = allSeries.map((series) => recordsIn(series, week, stops));
-  const records = bySeries.flat();
+  const recordsBySeries = allSeries.map((series) => recordsInWeek(series, week, stops));
+  const records = recordsBySeries.flat();
   const scheduled = records.filter(isScheduled);
-  const sinceCreation = { ...week, from: later(week.from, createdAt && instant(createdAt + 1)) };
-  const existedInWeek = sinceCreation.from < week.to;
-  const lateSeries = existedInWeek
-    ? allSeries.filter((series) => lacksEarlySlots(series, sinceCreation))
-    : [];
-  const lateStarts = lateSeries.map(({ since }) => since);
   return {
     counts: countRecords(records),
     causes: {
       failed: distinctCauses(scheduled.filter(({ outcome }) => outcome === 'failed')),
       lost: distinctCauses(scheduled.filter(isLost)),
-      skipped: distinctCauses(scheduled.filter(isPlainSkip)),
+      skipped: distinctCauses(scheduled.filter(isSkipWorthListing)),
     },
-    incidents: bySeries.flatMap((ofSeries) => findIncidents(ofSeries.filter(isScheduled))),
-    recordedSince: lateStarts.length === 0 ? undefined : instant(Math.max(...lateStarts)),
+    incidents: recordsBySeries.flatMap((ofSeries) => findIncidents(ofSeries.filter(isScheduled))),
+    recordedSince: lateHistoryStart(allSeries, week, createdAt),
   };
 }

@@ -1,6 +1,8 @@
 /**
  * Detects a Plan whose application differs from that of its imported Backups. For example, a rebuilt cluster calls the
- * StatefulSet `db-postgresql`, and the Backups that were imported from the bucket are of `db`.
+ * StatefulSet `db-postgresql`, and the Backups that were imported from the bucket are of `db`. The new application then
+ * has no Backup that would show its data as lost. `decideLost` uses this to report the doubt, instead of skipping the
+ * restore.
  */
 
 import {
@@ -26,7 +28,7 @@ export function importOfOtherApplication(
 ): ReadyBackup | undefined {
   const known = knownBackupsOf(referents, plan.metadata.namespace ?? '', plan.metadata.name);
   const imported = withoutUndo(readyBackups(known, referents, now)).filter(isRecovered);
-  // A filter that matches nothing must not hide the loss.
+  // If the user's filter matches no Backup, the newest one still shows the rename.
   const newest = imported.find((one) => matchesFilter(one, filter)) ?? imported[0];
   return newest && !isOfSameApplication(newest.object, plan) ? newest : undefined;
 }
@@ -35,8 +37,10 @@ export function importOfOtherApplication(
 export function isRestoredOrAccepted(plan: KubeObject, imported: ReadyBackup, input: VerdictInput): boolean {
   if (imported.takenAt <= acceptedUntil(plan, input)) return true;
   const importedAt = recoveredAt(imported) ?? imported.takenAt;
+  // Only a restore that began after the Backup was both taken and imported counts.
   const knownAt = Math.max(imported.takenAt, importedAt);
   const restores = restoreJobsInto(applicationIn(plan), imported, input.referents);
+  // A restore of other data has loaded the Backup of another Plan, with other databases.
   const sinceImport = restores.filter(
     ({ startedAt, isOfOtherData }) => startedAt >= knownAt && !isOfOtherData,
   );

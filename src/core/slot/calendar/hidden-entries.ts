@@ -1,6 +1,9 @@
 /**
- * Finds an entry of a calendar that a comment hides. YAML's `>` joins lines, so two lines become `2027-12-24 #
- * Christmas Eve 2027-12-31 # New Year's Eve`, in which the second date is part of the first comment.
+ * Finds an entry of a calendar that a comment hides by mistake, so that `validate` can warn of it. An entry is a date,
+ * a range or a cron expression. There are two such mistakes:
+ * - YAML's `>` joins lines. Two lines become `2027-12-24 # Christmas Eve 2027-12-31 # New Year's Eve`, in which the
+ *   second date is part of the first comment.
+ * - A `;` is meant to end a comment, as in `2027-12-24 # Christmas Eve; 2027-12-31`.
  */
 
 import { splitWords } from '#core/slot/blanks.ts';
@@ -34,13 +37,17 @@ function entryAfterSemicolon(comment: string, isEntry: IsEntry): string | undefi
  * @param isJoined the value is a single line, so YAML may have joined several
  */
 function entryOfJoinedLine(comment: string, isJoined: boolean, isEntry: IsEntry): string | undefined {
+  // The words between one `#` and the next.
   const pieces = comment.split(/\s#/).map(splitWords);
   // In a value of several lines, only an entry with a comment of its own is taken for a joined line.
   for (const words of isJoined ? pieces : pieces.slice(0, -1)) {
     const entry = lastEntry(words, isEntry);
     const wordBefore = entry && words[entry.at - 1];
+    // There is no entry, or it follows the `#` directly, and so is turned off on purpose.
     if (wordBefore === undefined) continue;
-    if (!IN_SENTENCE.test(wordBefore) && !wordBefore.endsWith(';')) return entry?.text;
+    // `entryAfterSemicolon` has already judged an entry after a `;`.
+    if (IN_SENTENCE.test(wordBefore) || wordBefore.endsWith(';')) continue;
+    return entry?.text;
   }
   return undefined;
 }

@@ -12,6 +12,9 @@ import type { Exclusion } from './minute-set.ts';
 /** The fields of a business day that say how holidays affect it. */
 type HolidayRules = Pick<BusinessDay, 'holidaysIn' | 'keepsLostRun'>;
 
+/**
+ * Days are counted from the epoch. An exclusion is a cron pattern, or a range of local minutes from `from` to `end`.
+ */
 function coversDay({ from, end, pattern }: Exclusion, day: number): boolean {
   if (pattern !== undefined) return countDays(pattern, day, day + 1) > 0;
   return from <= day * DAY_MINUTES && day * DAY_MINUTES < end;
@@ -48,12 +51,14 @@ function withHolidayRules(line: Timing, rules: HolidayRules): Timing {
   return { ...line, fields: { ...line.fields, extended: { ...extended, dates } } };
 }
 
+/** Returns the line with business days that move around the holidays among these exclusions. */
 export function withHolidays(line: Timing, exclusions: readonly Exclusion[]): Timing {
   if (exclusions.length === 0 || !hasBusinessDay(line)) return line;
   const rules = memoized(rulesByExclusions, exclusions, () => holidayRulesOf(exclusions));
   return withHolidayRules(line, rules);
 }
 
+/** Removes all exclusions from a calendar, and overrides how holidays affect its business days. */
 function withoutExclusions(timing: Timing, rules: HolidayRules): Timing {
   if (timing.calendar === undefined) return timing;
   const lines = timing.calendar.lines.map((line) => withHolidayRules(line, rules));

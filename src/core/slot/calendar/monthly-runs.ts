@@ -1,6 +1,13 @@
 /**
- * Follows the one run that `B#n` (a business day) or `LW` (the last weekday) has in each month, to find the months
- * that lose or repeat it. Days and minutes are local, and are counted from the epoch.
+ * Finds the months in which a monthly run is lost or repeated, so that `validate` and `diff` can warn of it. Two forms
+ * of the day of month name such a run: `B#n` is the nth business day, and moves around holidays. `LW` is the last day
+ * from Monday to Friday, and does not move.
+ *
+ * - `lostDates` finds the months whose run an exclusion or a clock change drops.
+ * - `crossedRuns` finds the runs that an edit of the holidays moves from the past to the future, or back.
+ *
+ * A `Timing` is a compiled schedule, and a line is one cron expression of its calendar. An `Instant` is in UTC. Plain
+ * numbers for a month, day or minute are in the schedule's time zone, and are counted from 1970.
  */
 
 import type { ExtendedDay } from '#core/slot/extended-days.ts';
@@ -9,33 +16,41 @@ import { countBetween, firstAfter } from '#core/slot/search.ts';
 import type { Calendar, Timing } from '#core/slot/timing.ts';
 import { firstDayOf, monthOfDay } from '#core/time/civil.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import { DAY } from '#core/time/units.ts';
+import { DAY, MINUTE } from '#core/time/units.ts';
 import { offsetAt } from '#core/time/zone.ts';
 import { withDroppedSlots } from './holidays.ts';
-import { type Exclusion, nextInSet } from './minute-set.ts';
+import { nextInSet } from './minute-set.ts';
 
+/** The messages in calendar-findings.ts state this number. */
 const CHECKED_MONTHS = 24;
 
-/** Holidays move a run by at most 14 days, so the runs of two months are further apart than this. */
+/**
+ * How far from its expected time a run is searched. This is more than the offset of any time zone. It cannot reach the
+ * run of another month, because holidays move a run by at most 14 days.
+ */
 const NEARBY_SECONDS = 2 * DAY;
 
 type MonthlyKind = Extract<ExtendedDay['kind'], 'business-day' | 'last-workday'>;
 
 /** One `B#n` or `LW` of one line, as a calendar of its own. The line `0 6 B#1,B#3 * *` has two. */
 interface MonthlyRun {
-  /** Equal in two calendars that have the same line. */
+  /** Identifies the run before and after an edit of the holidays, which leaves its line as it is. */
   readonly id: string;
   readonly timing: Timing & { readonly calendar: Calendar };
 }
 
+/**
+ * Splits a calendar into one calendar for each `B#n` or `LW`, so that the slots of other days cannot hide a lost run.
+ */
 function monthlyRuns({ calendar }: Timing, kind: MonthlyKind): readonly MonthlyRun[] {
   if (calendar === undefined) return [];
   return calendar.lines.flatMap((line) => {
-    const days = line.fields.extended?.dates.filter((day) => day.kind === kind) ?? [];
-    return days.map((day, index) => {
+    // `days` has the plain days of month as bits, and `extended` has the special forms such as `B#1`.
+    const monthlyDays = line.fields.extended?.dates.filter((day) => day.kind === kind) ?? [];
+    return monthlyDays.map((day, index) => {
       const fields = { ...line.fields, days: 0, extended: { dates: [day], weekdays: [] } };
-      const alone = { ...line, fields };
-      const timing = { ...alone, calendar: { ...calendar, lines: [alone], patterns: [fields] } };
+      const lineOfDay = { ...line, fields };
+      const timing = { ...lineOfDay, calendar: { ...calendar, lines: [lineOfDay], patterns: [fields] } };
       return { id: `${line.resolved} ${index}`, timing };
     });
   });
@@ -49,30 +64,46 @@ function dateText(day: number): string {
   return formatInstant(instant(day * DAY)).slice(0, 10);
 }
 
-/**
- * The days on which the run is expected, but has no slot. For example, `LW` loses its run if that day is a holiday.
- */
-function lostDays({ timing }: MonthlyRun, now: Instant): readonly number[] {
-  const { calendar } = timing;
-  const isLimit = ({ kind }: Exclusion): boolean => kind === 'limit';
+/** The minute at which the run is expected in each of the next months, if no holiday or freeze drops it. */
+function expectedMinutes({ timing }: MonthlyRun, now: Instant): readonly number[] {
   const patterns = withDroppedSlots(timing).calendar?.patterns ?? [];
-  const expected = { patterns, exclusions: calendar.exclusions.filter(isLimit) };
-  const nowMinute = Math.ceil(localSeconds(timing, now) / 60);
-  const firstMonth = monthOfDay(Math.floor(nowMinute / DAY_MINUTES));
-  const lost: number[] = [];
-  for (let month = firstMonth; month < firstMonth + CHECKED_MONTHS; month++) {
-    const from = firstDayOf(month) * DAY_MINUTES;
-    const minute = nextInSet(expected, Math.max(from, nowMinute), firstDayOf(month + 1) * DAY_MINUTES);
-    if (!Number.isFinite(minute)) continue;
-    // `minute` is local time, so the slot is searched near it. That search also knows the clock changes.
-    const after = instant(minute * 60 - NEARBY_SECONDS);
-    const upTo = instant(minute * 60 + NEARBY_SECONDS);
-    if (countBetween(timing, after, upTo, 1) === 0) lost.push(Math.floor(minute / DAY_MINUTES));
+  // A limit is the calendar's first or last date. No run is expected beyond it.
+  const limits = timing.calendar.exclusions.filter(({ kind }) => kind === 'limit');
+  const expected = { patterns, exclusions: limits };
+  const nowMinute = Math.ceil(localSeconds(timing, now) / MINUTE);
+  const thisMonth = monthOfDay(Math.floor(nowMinute / DAY_MINUTES));
+  const minutes: number[] = [];
+  for (let month = thisMonth; month < thisMonth + CHECKED_MONTHS; month++) {
+    const monthStart = firstDayOf(month) * DAY_MINUTES;
+    const monthEnd = firstDayOf(month + 1) * DAY_MINUTES;
+    const minute = nextInSet(expected, Math.max(monthStart, nowMinute), monthEnd);
+    // The result is infinite if the rest of the month has no match.
+    if (Number.isFinite(minute)) minutes.push(minute);
   }
-  return lost;
+  return minutes;
 }
 
-/** The dates in the next 24 months whose run is dropped, other than by a first or last date. */
+/**
+ * Whether the run really has a slot at about this local minute. The search for real slots applies the exclusions and
+ * the clock changes, but works in UTC. So the minute is read as UTC, with a margin that covers the difference.
+ */
+function hasSlotNear({ timing }: MonthlyRun, minute: number): boolean {
+  const after = instant(minute * MINUTE - NEARBY_SECONDS);
+  const upTo = instant(minute * MINUTE + NEARBY_SECONDS);
+  const countLimit = 1;
+  return countBetween(timing, after, upTo, countLimit) > 0;
+}
+
+/** The days on which the run is expected, but has no slot. */
+function lostDays(run: MonthlyRun, now: Instant): readonly number[] {
+  const lostMinutes = expectedMinutes(run, now).filter((minute) => !hasSlotNear(run, minute));
+  return lostMinutes.map((minute) => Math.floor(minute / DAY_MINUTES));
+}
+
+/**
+ * The dates in the next 24 months whose run is dropped. For example, if Friday 2027-12-31 is a holiday, `0 6 LW * *`
+ * has no run in December, and the result has `2027-12-31`.
+ */
 export function lostDates(timing: Timing, kind: MonthlyKind, now: Instant): readonly string[] {
   const days = monthlyRuns(timing, kind).flatMap((run) => lostDays(run, now));
   return [...new Set(days.map(dateText))].sort();
@@ -81,18 +112,21 @@ export function lostDates(timing: Timing, kind: MonthlyKind, now: Instant): read
 /** This month's run of a business day, which an edit of the holidays moves across the present. */
 export interface CrossedRun {
   readonly effect: 'skipped' | 'repeated';
+  /** The date of the run before the edit, and after it. */
   readonly from: string;
   readonly to: string;
 }
 
 /** The first slot of a run in the current month, and its local day. */
-function currentSlot({ timing }: MonthlyRun, now: Instant): { slot: Instant; day: number } | undefined {
+function slotThisMonth({ timing }: MonthlyRun, now: Instant): { slot: Instant; day: number } | undefined {
   const dayOf = (at: Instant): number => Math.floor(localSeconds(timing, at) / DAY);
-  const month = monthOfDay(dayOf(now));
+  const monthOf = (at: Instant): number => monthOfDay(dayOf(at));
+  const month = monthOf(now);
   // The search starts a day early, because the local month can begin before the one in UTC.
   let slot = firstAfter(timing, instant((firstDayOf(month) - 1) * DAY));
-  while (slot !== undefined && monthOfDay(dayOf(slot)) < month) slot = firstAfter(timing, slot);
-  return slot !== undefined && monthOfDay(dayOf(slot)) === month ? { slot, day: dayOf(slot) } : undefined;
+  while (slot !== undefined && monthOf(slot) < month) slot = firstAfter(timing, slot);
+  if (slot === undefined || monthOf(slot) !== month) return undefined;
+  return { slot, day: dayOf(slot) };
 }
 
 /**
@@ -100,14 +134,16 @@ function currentSlot({ timing }: MonthlyRun, now: Instant): { slot: Instant; day
  * Wednesday is repeated, and one that moves from Wednesday to Monday is skipped.
  */
 export function crossedRuns(old: Timing, fresh: Timing, now: Instant): readonly CrossedRun[] {
-  const earlier = new Map(monthlyRuns(old, 'business-day').map((run) => [run.id, currentSlot(run, now)]));
+  const oldRuns = monthlyRuns(old, 'business-day');
+  const oldSlots = new Map(oldRuns.map((run) => [run.id, slotThisMonth(run, now)]));
   return monthlyRuns(fresh, 'business-day').flatMap((run): readonly CrossedRun[] => {
-    const was = earlier.get(run.id);
-    const is = currentSlot(run, now);
-    if (was === undefined || is === undefined || was.day === is.day) return [];
-    const hadPassed = was.slot <= now;
-    const hasPassed = is.slot <= now;
-    if (hadPassed === hasPassed) return [];
-    return [{ effect: hadPassed ? 'repeated' : 'skipped', from: dateText(was.day), to: dateText(is.day) }];
+    const before = oldSlots.get(run.id);
+    const after = slotThisMonth(run, now);
+    if (before === undefined || after === undefined || before.day === after.day) return [];
+    const isPastBeforeEdit = before.slot <= now;
+    const isPastAfterEdit = after.slot <= now;
+    if (isPastBeforeEdit === isPastAfterEdit) return [];
+    const effect = isPastBeforeEdit ? 'repeated' : 'skipped';
+    return [{ effect, from: dateText(before.day), to: dateText(after.day) }];
   });
 }

@@ -1,3 +1,5 @@
+/** Renders two parts of the output of `minutehand backfill`: the table of its slots, and the advice for failed ones. */
+
 import { shell } from '#core/text/shell-quote.ts';
 import type { Zone } from '#core/time/zone.ts';
 import type { BackfillSlot } from '#health/past/backfill-slots.ts';
@@ -10,6 +12,7 @@ const MAX_ROWS = 100;
 const MAX_COMMANDS = 5;
 const COLUMNS = ['SLOT', 'ACTION', { title: 'BEFORE THIS BACKFILL', isReason: true }];
 
+/** The last column: the outcome that the slot had before the backfill, with its runs or its cause. */
 function knownText({ outcome, cause, runs }: BackfillSlot): string {
   if (runs.length > 0) return `${outcome}: ${runs.map(({ kind, name }) => `${kind} ${name}`).join(', ')}`;
   if (outcome === 'unknown') return 'no run is known';

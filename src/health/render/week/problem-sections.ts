@@ -1,4 +1,11 @@
-/** Renders the problems of a week: what is broken now, outages, lost slots, and the failures that have ended. */
+/**
+ * Renders the problems in the weekly summary, as sections that `fitSections` cuts to the size of a chat message.
+ * `quote` formats a name or a cause for the chat.
+ *
+ * An incident is all failed, lost and stuck slots of a schedule between two normal successes. An outage groups the
+ * incidents of a gap in the ticks, or of a surge, in which unusually many began together. A problem is open if the
+ * schedule still needs attention.
+ */
 
 import { secondsOf } from '#core/model/period.ts';
 import { grouped, plural } from '#core/text/plural.ts';
@@ -22,6 +29,7 @@ import {
   nameOf,
 } from './words.ts';
 
+/** The most schedules that are named for one outage, and for the failures that have ended. */
 const OUTAGE_NAMES = 3;
 const ENDED_NAMES = 5;
 
@@ -36,6 +44,7 @@ function bySchedule(incidents: readonly ScheduleIncident[]): readonly Affected[]
   return [...groups].map(([schedule, incidents]) => ({ schedule, incidents }));
 }
 
+/** The schedule's present problem, followed by the other causes that it had in the week. */
 function openProblemLine(schedule: ScheduleWeek, quote: Quote): Line {
   const { health, problem, counts, causes } = schedule;
   const facts = [`${health} now`, ...harmFacts(counts), `${grouped(counts.succeeded)} succeeded`];
@@ -97,9 +106,11 @@ function endedSection(affected: readonly Affected[], quote: Quote): Section {
   return { label: 'with ended failures', rank: 'rest', count: length, perLine: length, line };
 }
 
+/** In order: gaps, open problems, lost slots, surges, and the failures that have ended. */
 export function problemSections({ schedules, gaps }: Week, quote: Quote): readonly Section[] {
   const open = schedules.filter(({ problem }) => problem !== undefined);
   const { outages, others } = groupIncidents(schedules, gaps);
+  // The incidents outside any outage, of schedules that have no open problem.
   const ended = bySchedule(others).filter(({ schedule }) => schedule.problem === undefined);
   const hasLost = ({ incidents }: Affected): boolean => incidents.some(hasLostSlots);
   const ofGaps = outages.filter(({ isGap }) => isGap);

@@ -1,5 +1,9 @@
 /**
- * Renders the weekly summary: a headline with the verdict, opening lines with the totals, and as many sections as fit.
+ * Renders the weekly summary for a chat: a headline with the verdict, opening lines with the totals, and as many
+ * sections as fit. `weekReport`, at the end, is the entry point.
+ *
+ * A section lists items of one kind, such as the suspended schedules. Its label names it in the "Not shown" footer, and
+ * its rank says how early it gets space (see `fitSections`). `quote` formats a name or a cause for the chat.
  */
 
 import { secondsOf, totalSeconds } from '#core/model/period.ts';
@@ -19,10 +23,12 @@ import { counted, dayAndClockOf, dayOf, detailLines, firstFew, nameOf } from './
 
 /** The names in one line, such as that of the suspended schedules. */
 const MAX_NAMES = 10;
+/** The routine stops that are listed with their times. A week of nightly stops touches eight nights. */
 const MAX_STOPS = 8;
 /** Kept free for the "Not shown" footer. If it names every section, it is this much longer than an alert's footer. */
 const FOOTER_BYTES = 150;
 
+/** A Plan's newest restore test, and the number of tests that failed in the week. */
 function testLine(schedule: ScheduleWeek, quote: Quote): Line {
   const name = nameOf(schedule, quote);
   const { newest, failed = 0 } = schedule.tests ?? {};
@@ -34,6 +40,7 @@ function testLine(schedule: ScheduleWeek, quote: Quote): Line {
   return [`${name}: ${backup} ${result}${failures}`, ...causes];
 }
 
+/** Says what the history of a schedule lacks, such as `from 2027-01-06`, `3 slots unknown` or `stale`. */
 function coverageText({ coverage, recordedSince, counts }: ScheduleWeek): string {
   if (coverage !== 'partial') return coverage;
   if (recordedSince !== undefined) return `from ${dayOf(recordedSince)}`;
@@ -61,9 +68,9 @@ function nameList(
 
 /** The schedules with an incomplete history, except those whose history only lacks the time before the installation. */
 function incompleteSchedules(week: Week): readonly ScheduleWeek[] {
-  const start = lateStartOf(week);
+  const installedAt = lateStartOf(week);
   const lacksOnlyStart = ({ coverage, recordedSince, counts }: ScheduleWeek): boolean =>
-    coverage === 'partial' && counts.unknown === 0 && isShortlyAfter(recordedSince, start);
+    coverage === 'partial' && counts.unknown === 0 && isShortlyAfter(recordedSince, installedAt);
   return week.schedules.filter((one) => isIncomplete(one) && !lacksOnlyStart(one));
 }
 
@@ -154,12 +161,12 @@ function installationText(start: Instant, { to }: Week): string {
 }
 
 function openingLines(week: Week): readonly string[] {
-  const start = lateStartOf(week);
+  const installedAt = lateStartOf(week);
   const incomplete = incompleteSchedules(week).length;
   const lines = [
     totalsText(week),
     tickText(week),
-    start && installationText(start, week),
+    installedAt && installationText(installedAt, week),
     week.stops.length > 0 && stopsText(week),
     !week.isReadInFull && 'Some schedules or their history could not be read, so the counts may be too low.',
     incomplete > 0 && `The history of ${plural(incomplete, 'schedule')} does not cover the whole week.`,
@@ -167,7 +174,7 @@ function openingLines(week: Week): readonly string[] {
   return lines.filter((line) => typeof line === 'string');
 }
 
-/** The footer is not within `bytes`. */
+/** The lines below the headline. The "Not shown" footer may reach beyond `bytes`, as the footer of an alert does. */
 function weekLines(week: Week, quote: Quote, bytes: number): readonly string[] {
   const opening = openingLines(week);
   const advice = `For a schedule's runs and causes, run ${quote('minutehand explain KIND/NAME -n NAMESPACE --history')}.`;
@@ -182,6 +189,7 @@ function problemsText({ schedules }: Week): string {
   return `${plural(schedules.filter(hasProblem).length, 'schedule')} had problems, and none is open`;
 }
 
+/** The verdict of a week that is not known in full. It names the installation only if that is the sole reason. */
 function incompleteText(week: Week): string {
   const seconds = totalSeconds(week.gaps);
   if (seconds > 0) return `nothing was watched for ${spanText(seconds)}`;

@@ -1,3 +1,5 @@
+/** Finds out for `diff` whether a change hands a schedule over to Minutehand, or back to its usual controller. */
+
 import { asDecidedEntry } from '#core/forecast/entries.ts';
 import { handoverOf, isHandedOver } from '#core/kind/handover.ts';
 import type { HandoverChange } from '#review/diff/diff.ts';
@@ -17,6 +19,7 @@ export function handoverChange(
 ): HandoverChange | undefined {
   const old = before.sources.get(id)?.object;
   const fresh = after.sources.get(id)?.object;
+  // The evaluated schedule is needed only for its kind, so either side will do.
   const entry = asDecidedEntry(after.sides.get(id)?.entry ?? before.sides.get(id)?.entry);
   if (fresh === undefined || entry === undefined) return undefined;
   const { kind } = entry;

@@ -1,4 +1,8 @@
-/** Finds the effect of a calendar's edit after the window that `diff` forecasts, such as a new holiday in December. */
+/**
+ * Finds the effect of a calendar's edit after the window that `diff` forecasts, such as a new holiday in December. It
+ * reports the first slot that only the base or only the head has. Checking every slot would be too slow for a job that
+ * runs each minute, so the search compares the counts of whole days where it can.
+ */
 
 import { timingOf } from '#core/decide/entry-timing.ts';
 import { rangeEdges } from '#core/slot/calendar/range-edges.ts';
@@ -11,6 +15,7 @@ import type { LaterChange } from '#review/diff/diff.ts';
 
 /** Bounds the search if an exclusion names a date such as 9999-12-31. */
 const MAX_REACH = 10 * YEAR;
+/** Up to this many slots in a day, as for an hourly job, are cheap enough to check one by one. */
 const FEW_SLOTS = 24;
 
 function activeTiming(side: DiffedSchedule | undefined): Timing | undefined {
@@ -34,6 +39,7 @@ function seemsCovered(own: Timing, other: Timing, from: Instant, to: Instant): b
  */
 export function firstOnlyIn(own: Timing, other: Timing, after: Instant): Instant | undefined {
   const edges = [...rangeEdges(own), ...rangeEdges(other)];
+  // A year after the last edge, every yearly pattern has been seen.
   const end = Math.min(Math.max(after, ...edges) + YEAR, after + MAX_REACH);
   let at = after;
   while (at < end) {
@@ -41,8 +47,8 @@ export function firstOnlyIn(own: Timing, other: Timing, after: Instant): Instant
     if (slot === undefined) return undefined;
     const isInOther = firstAfter(other, instant(slot - 1)) === slot;
     if (!isInOther) return slot;
-    const beforeEdges = edges.filter((edge) => edge + HOUR > slot).map((edge) => edge - HOUR);
-    const skipTo = instant(Math.min(slot + DAY, ...beforeEdges));
+    const stopsBeforeEdges = edges.filter((edge) => edge + HOUR > slot).map((edge) => edge - HOUR);
+    const skipTo = instant(Math.min(slot + DAY, ...stopsBeforeEdges));
     const isAfterFirstDay = slot > after + DAY;
     const canSkip = isAfterFirstDay && skipTo > slot && seemsCovered(own, other, slot, skipTo);
     at = canSkip ? skipTo : slot;

@@ -1,7 +1,9 @@
 /**
- * Finds the volumes that an edit removes from the values of an unrendered chart. A leaf is one scalar value, and its
- * label is its dotted path, such as `primary.persistence.size`. A block is the map that describes one volume, such as
- * `primary.persistence`.
+ * Finds the volumes that an edit removes from the values of a chart that `diff` could not render. Their data may be
+ * deleted with them. Without the chart's templates, this goes by the key names that most charts use.
+ *
+ * A leaf is one scalar value, and its label is its dotted path, such as `primary.persistence.size`. A block is the map
+ * that describes one volume, such as `primary.persistence`.
  */
 
 import { type JsonLeaf, leavesOf } from '#core/model/unresolved.ts';
@@ -12,7 +14,10 @@ import { storageBlocks } from '#review/coverage/unrendered.ts';
 const EXISTING_CLAIM = /\.(?:existingClaim|persistentVolumeClaim\.claimName)$/;
 const CLAIM_TYPE = /^(?:pvc|persistentVolumeClaim)$/;
 const EMPTY_DIR = /\.emptyDir(?:\.(?:enabled|medium|sizeLimit))?$/;
-/** The part of a label that stays the same if the values move to a file or below another key. */
+/**
+ * The end of a label, from its first key about storage: `persistence` in `app.persistence`. It stays the same if the
+ * values move to a file or below another key.
+ */
 const OWN_PART = /\w*(?:persist|storage|volume|pvc)[^/]*$/i;
 
 /** `emptyDir: {}` would have no leaf, so it becomes `emptyDir: true`. */
@@ -50,6 +55,7 @@ interface Volumes {
 function volumesIn(content: Json): Volumes {
   const leaves = leavesOf(withEmptyDirLeaves(content));
   const emptyDirs = [...blocksWith(leaves, EMPTY_DIR), ...blocksOfType(leaves, /^emptyDir$/)];
+  // `primary.enabled: false` gives the prefix `primary.`, which turns off every block below it.
   const switchedOff = leaves
     .filter(({ label, value }) => value === false && label.endsWith('.enabled'))
     .map(({ label }) => label.replace(/enabled$/, ''));
@@ -61,7 +67,10 @@ function volumesIn(content: Json): Volumes {
   return { leaves, created, mounted, emptyDirs };
 }
 
-/** A block that only loses its `size` keeps its claim, with the chart's default size. */
+/**
+ * Whether the block has become an `emptyDir`, has had its own claim replaced, or is gone. A block that only loses its
+ * `size` keeps its claim, with the chart's default size.
+ */
 function isLost(block: string, before: Volumes, after: Volumes): boolean {
   if (after.emptyDirs.includes(block)) return true;
   // Helm deletes the chart's own claim when `existingClaim` replaces it.
