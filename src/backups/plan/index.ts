@@ -45,7 +45,7 @@ import {
   isHeldByCozystack,
   withOtherScheduler,
 } from './cozystack.ts';
-import { timeZoneFix, withScheduleFix } from './hints.ts';
+import { cronJobFieldFix, withScheduleFix } from './hints.ts';
 import { BACKUP_QUEUE } from './queue.ts';
 import { restoreEvidence } from './restore-evidence.ts';
 import { buildRun, phaseOf, readRun } from './runs.ts';
@@ -189,7 +189,7 @@ export const backupPlan: ScheduleKind = {
   },
   deadlineSection: 'plan',
   settings: PLAN_DEFAULTS,
-  unknownFieldFix: timeZoneFix,
+  unknownFieldFix: cronJobFieldFix,
   knownFields: {
     spec: Object.keys(PlanSpec.shape),
     'spec.applicationRef': Object.keys(TypedReference.shape),
