@@ -1,7 +1,12 @@
-/** Decides whether a follower's slot waits for its predecessor. */
+/**
+ * Builds each follower's `Predecessor`, whose `holdOf` decides whether a slot waits. It holds a slot if the link is
+ * broken, if the predecessor is unreadable or invalid, or if the needed slot has not succeeded. Ticks, health and `diff`
+ * all ask it, so they agree.
+ */
 
 import { whyIncomplete } from '#core/group/group.ts';
 import type { Member, MemberLists } from '#core/group/members.ts';
+import { ignoresAfter } from '#core/kind/after-annotation.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
 import { readRuns } from '#core/kind/read-runs.ts';
@@ -35,6 +40,7 @@ interface FollowerSlot {
   /** The slot after it. A backfill has none. */
   readonly next: Instant | undefined;
   readonly now: Instant;
+  /** How long after its time a slot still counts as on time. */
   readonly graceSeconds: number;
 }
 
@@ -132,7 +138,13 @@ export function openPredecessors(input: PredecessorInput): PredecessorLookup {
       return holdByRuns(label, opened, { slot, next, now, graceSeconds });
     }
 
-    const above = (): Predecessor | undefined => member && predecessorOf(member.object);
+    function above(): Predecessor | undefined {
+      const opened = read();
+      // A Plan, or a CronJob that Kubernetes runs, waits for nothing, whatever its annotation names.
+      if (opened !== undefined && ignoresAfter(opened.schedule)) return undefined;
+      return member && predecessorOf(member.object);
+    }
+
     const areRunsRead = (): boolean => whyUnread(found, input) === undefined;
     return { ...named, label, member, problem, read, above, needed, releasedAt, areRunsRead, holdOf };
   }

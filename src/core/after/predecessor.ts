@@ -51,7 +51,7 @@ export interface Predecessor extends PredecessorName {
   readonly problem: Finding | undefined;
   /** Undefined if the predecessor is missing, unreadable or invalid. */
   readonly read: () => ScheduleRuns | undefined;
-  /** The predecessor's own predecessor. */
+  /** The predecessor's own predecessor, if it waits for one. */
   readonly above: () => Predecessor | undefined;
   /** The predecessor's slot that a slot of the follower needs. */
   readonly needed: (followerSlot: Instant) => Instant | undefined;

@@ -274,6 +274,35 @@ test.each([
 );
 
 test.each([
+  ['is due and released', [], true],
+  ['has already started', ['reconcile'], false],
+])(
+  "if the follower's slot %s, run says that a tick starts it as well: %j, %s",
+  async (_case, before, says) => {
+    const store = sketchedStore(situation('succeeded'));
+    for (const command of before) await commandAt(store, '10 04:00', command);
+    const { stderr } = await commandAt(store, '10 04:01', 'run cronjob/load -n shop');
+    expect(stderr.includes('CronJob extract has succeeded, so a tick starts that slot as well')).toBe(says);
+  },
+);
+
+test.each([
+  ['is handed over, and so waits for extract', false, false],
+  ['is run by Kubernetes, which ignores its after', true, true],
+])(
+  'if extract has failed and the muted load %s (%s), report is overdue: %s',
+  async (_case, native, isOverdue) => {
+    const [extract, load] = situation('failed').schedules;
+    const muted = { ...load, native, annotations: { mute: 'true' } };
+    const report = { ...load, name: 'report', after: 'load' };
+    const store = sketchedStore({ now: '10 12:00', schedules: [extract, muted, report] });
+    const { stdout } = await commandAt(store, '10 12:00', 'status cronjob/report -n shop -o json');
+    const [{ health }] = JSON.parse(stdout).schedules;
+    expect(health === 'overdue').toBe(isOverdue);
+  },
+);
+
+test.each([
   ['failed', '--from 2027-03-09 --to 2027-03-10', 0, ['load']],
   ['failed', '--from 2027-03-10', 3, []],
   ['failed', '--from 2027-03-09', 3, []],

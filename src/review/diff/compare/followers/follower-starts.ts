@@ -1,12 +1,13 @@
 /**
- * Predicts which slots of a follower start, assuming that every run of its predecessors succeeds at once. A slot is lost
- * only because a predecessor has no run: it is paused, frozen or has ended.
+ * Predicts which slots of a follower start, so that `diff` can name the followers that a change stops.
+ *
+ * It assumes that every run succeeds at once. A slot is lost only because a predecessor has no run: it is paused, frozen
+ * or has ended. Each schedule of a chain gets a forecast, a `ChainLink`, which asks its predecessor's forecast in turn.
  */
 
 import type { Predecessor } from '#core/after/predecessor.ts';
 import { timingOf } from '#core/decide/entry-timing.ts';
 import { type AnyEntry, asDecidedEntry } from '#core/forecast/entries.ts';
-import { ignoresAfter } from '#core/kind/after-annotation.ts';
 import type { Schedule } from '#core/kind/kind.ts';
 import { memoized } from '#core/object/memoized.ts';
 import { exclusionAt } from '#core/slot/calendar/excluded-time.ts';
@@ -42,33 +43,44 @@ export interface ChainLink {
 export type FollowerFinder = (entry: AnyEntry | undefined) => ChainLink | undefined;
 
 /**
- * @param named what the schedule's annotation leads to. It says which slot is needed.
- * @param predecessor the forecast of that same schedule. It says when that slot starts.
+ * Builds the forecast of one schedule. Both parameters about its predecessor are undefined at the top of a chain.
+ * @param predecessor the predecessor as ticks see it now. It says which of its slots is needed.
+ * @param forecast the predecessor's forecast. It says when that slot starts.
  */
 function openLink(
   { suspended, deadlineSeconds = Infinity }: Schedule,
   timing: Timing,
-  named: Predecessor | undefined,
-  predecessor: ChainLink | undefined,
+  predecessor: Predecessor | undefined,
+  forecast: ChainLink | undefined,
   now: Instant,
 ): ChainLink {
-  const isCutOff = named?.problem !== undefined || predecessor?.isCutOff === true;
+  const isCutOff = predecessor?.problem !== undefined || forecast?.isCutOff === true;
+
+  /**
+   * Whether the predecessor's needed slot has already run. A past slot is assumed to have, unless it is excluded. Even
+   * then a real success counts: a freeze that is merged at noon does not undo this morning's run.
+   */
+  function hasAlreadyRun(slot: Instant, needed: Instant, predecessorTiming: Timing): boolean {
+    if (needed > now) return false;
+    const isExcluded = exclusionAt(predecessorTiming, needed) !== undefined;
+    return !isExcluded || predecessor?.releasedAt(slot) !== undefined;
+  }
 
   /** The time at which a slot could start if it waited for ever. Undefined if no success ever comes. */
   function releaseTime(slot: Instant): Instant | undefined {
     if (isCutOff) return undefined;
-    const needed = named?.needed(slot);
-    if (predecessor === undefined || needed === undefined) return slot;
-    // A past slot has run, unless it was excluded. A new exclusion does not undo this morning's success.
-    const wasSkipped = (): boolean =>
-      exclusionAt(predecessor.timing, needed) !== undefined && named?.releasedAt(slot) === undefined;
-    if (needed <= now && !wasSkipped()) return slot;
-    // The needed slot counts, and so does any later one.
-    const start = predecessor.nextStart(instant(needed - 1));
+    const needed = predecessor?.needed(slot);
+    // The top of a chain never waits. An invalid predecessor is reported by itself, so its followers do not repeat that.
+    if (forecast === undefined || needed === undefined) return slot;
+    if (hasAlreadyRun(slot, needed, forecast.timing)) return slot;
+    // The predecessor's first start at or after the needed slot, because any later slot counts too.
+    const start = forecast.nextStart(instant(needed - 1));
     return start && later(slot, start.at);
   }
 
   /**
+   * Whether a slot is released before its deadline, and before its next slot takes over (see `takeoverTime` in core).
+   *
    * `extract` is daily, and frozen from Monday to Wednesday. Thursday's run still releases Monday's slot of a weekly
    * follower. A daily follower loses three slots, because Thursday's run belongs to its slot on Thursday.
    */
@@ -76,7 +88,7 @@ function openLink(
     if (releasedAt === slot) return true;
     if (releasedAt > slot + deadlineSeconds) return false;
     const next = firstAfter(timing, slot);
-    const neededByNext = next && named?.needed(next);
+    const neededByNext = next && predecessor?.needed(next);
     return neededByNext === undefined || releasedAt < neededByNext;
   }
 
@@ -85,6 +97,7 @@ function openLink(
     return releasedAt !== undefined && isInTime(slot, releasedAt);
   }
 
+  /** Goes through the slots after a time, until one is released in time. */
   function searchStart(after: Instant): Start | undefined {
     let slot = suspended ? undefined : firstAfter(timing, after);
     while (slot !== undefined) {
@@ -100,20 +113,20 @@ function openLink(
 
   const starts = new Map<Instant, Start | undefined>();
   const nextStart = (after: Instant): Start | undefined => memoized(starts, after, () => searchStart(after));
-  return { timing, isPaused: suspended, isCutOff, predecessor, isReleased, nextStart };
+  return { timing, isPaused: suspended, isCutOff, predecessor: forecast, isReleased, nextStart };
 }
 
 /** Opens each predecessor once, so that its followers share its searches. */
 export function followerFinder(now: Instant): FollowerFinder {
   const links = new WeakMap<Schedule, ChainLink>();
 
-  function forecastOf(named: Predecessor | undefined): ChainLink | undefined {
-    if (named === undefined || named.problem !== undefined) return undefined;
-    const opened = named.read();
+  function forecastOf(predecessor: Predecessor | undefined): ChainLink | undefined {
+    if (predecessor === undefined || predecessor.problem !== undefined) return undefined;
+    const opened = predecessor.read();
     if (opened === undefined) return undefined;
     const { schedule, timing } = opened;
     return memoized(links, schedule, () => {
-      const above = ignoresAfter(schedule) ? undefined : named.above();
+      const above = predecessor.above();
       return openLink(schedule, timing, above, forecastOf(above), now);
     });
   }
