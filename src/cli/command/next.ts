@@ -32,8 +32,8 @@ clock change skips or repeats are marked.
 
 Instead of KIND/NAME, you can pass a CronJob's cron expression in quotes. That needs no cluster.
 
-With -f, add --state to get the same slots as reconcile. Otherwise @every slots may differ, and a
-CronJob's daylight saving annotation is ignored.`,
+With -f, add --state to get the same slots as reconcile. Otherwise @every slots may differ, and the
+daylight saving annotation of a CronJob that is not handed over is ignored.`,
   examples: {
     'Show the next five slots of every schedule in the cluster': 'next',
     'Show the schedules of a Flux or Argo CD repository': 'next --repo .',
