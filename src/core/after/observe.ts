@@ -1,16 +1,20 @@
 /**
  * Decides what a follower records about one slot of its predecessor, before the Jobs are deleted.
  *
- * Suppose that the run of 02:00 succeeds at 03:05, and the needed run of 03:00 fails at 03:08. Once both Jobs are gone,
- * the status shows a success after 03:00. The record says to ignore it. It describes the earlier run and not the failure,
- * because with history limits of 0, ticks only ever see unfinished Jobs.
+ * A CronJob's status has the time of its last success, but does not say which run that was. Suppose that the follower
+ * needs the run of 03:00. The slow run of 02:00 succeeds at 03:05, and the run of 03:00 fails at 03:08. Once both Jobs
+ * are deleted, the status shows a success after 03:00, which would release the follower. The record prevents that:
  *
- * | A tick sees                          | It records          | A success in the status counts | Ticks keep watching |
- * | ------------------------------------ | ------------------- | ------------------------------ | ------------------- |
- * | No earlier run, and no success       | Nothing             | Yes                            | Yes                 |
- * | An unfinished earlier run (03:00)    | `ignored`           | No                             | Yes                 |
- * | That the earlier run has ended       | `ignored 03:05`     | Only after 03:05               | Yes                 |
- * | A success that counts (04:02)        | `succeeded 04:02`   | It is not needed               | No                  |
+ * | Tick  | It sees                              | It records           | A success in the status then counts |
+ * | ----- | ------------------------------------ | -------------------- | ----------------------------------- |
+ * | 03:00 | The run of 02:00 is unfinished       | `ignored`            | Never                               |
+ * | 03:06 | That run has ended, or is gone       | `ignored 03:06:30`   | Only if it is after 03:06:30        |
+ * | 04:03 | The run of 04:00 succeeded at 04:02  | `succeeded 04:02:00` | It is no longer needed              |
+ *
+ * Without an earlier run to mistake for the needed one, no `ignored` is recorded, and the status counts.
+ *
+ * The record describes the earlier run, and not the failure. With history limits of 0, a Job is deleted when it ends,
+ * so no tick would ever see that failure.
  */
 
 import { isFinished } from '#core/run/phase.ts';
@@ -21,8 +25,10 @@ import { awaitsEndOfEarlierRun, type SeenResult } from './result-record.ts';
 
 /** How long after its start a tick may list the runs. */
 const READ_SECONDS = 30;
+/** How far our clock and that of the controller which writes the status may differ. */
 const CLOCK_SKEW_SECONDS = 2;
 
+/** Whether finished Jobs may vanish soon, by a time to live or a history limit of 0. */
 function deletesRuns({ schedule }: ScheduleRuns): boolean {
   return schedule.ttlSeconds !== undefined || schedule.history.some(({ limit }) => limit === 0);
 }
@@ -33,6 +39,7 @@ function deletesRuns({ schedule }: ScheduleRuns): boolean {
  */
 export function isWatched(predecessor: ScheduleRuns, slot: Instant): boolean {
   const { seen } = predecessor;
+  // Nothing is recorded for this slot yet. Jobs that stay can still be read when the follower is due.
   if (seen?.slot !== slot) return deletesRuns(predecessor);
   // An `ignored` record holds the follower, so it must be brought to an end, whatever deletes the Jobs.
   return seen.state === 'ignored';
@@ -40,7 +47,7 @@ export function isWatched(predecessor: ScheduleRuns, slot: Instant): boolean {
 
 /**
  * The time up to which the record already ignores successes. If it was waiting for an earlier run to end, that run ended
- * before this tick listed the runs: for a tick at 03:05:00, by 03:05:30 at the latest.
+ * before this tick listed the runs: for a tick at 03:06:00, by 03:06:30 at the latest.
  */
 function ignoredByRecord({ seen }: ScheduleRuns, now: Instant): Instant | undefined {
   if (awaitsEndOfEarlierRun(seen)) return instant(now + READ_SECONDS);
@@ -48,8 +55,10 @@ function ignoredByRecord({ seen }: ScheduleRuns, now: Instant): Instant | undefi
 }
 
 /**
- * The success in the status, which `successFrom` has just rejected. It must stay rejected after the Job that contradicts
- * it is deleted. A success since the tick began is left out: the needed run may have ended just after it was listed.
+ * The time of the status's success, which does not count for the slot. The status may show 03:05 while the failed Job of
+ * 03:00 still exists to contradict it. The record must keep that success from counting once the Job is deleted.
+ *
+ * A success since the tick began is left out: it may be that of the needed run, which ended just after it was listed.
  */
 function rejectedStatus({ schedule: { recordedSuccess } }: ScheduleRuns, now: Instant): Instant | undefined {
   if (recordedSuccess === undefined) return undefined;
@@ -63,13 +72,16 @@ export function observeResult(
   now: Instant,
 ): SeenResult | undefined {
   const succeededAt = successFrom(predecessor, slot);
-  // If the Job stays, it is its own proof, and the write is saved.
-  if (succeededAt !== undefined)
-    return isWatched(predecessor, slot) ? { state: 'succeeded', slot, at: succeededAt } : undefined;
+  if (succeededAt !== undefined) {
+    // A Job that stays is its own proof, so the write is saved.
+    if (!isWatched(predecessor, slot)) return undefined;
+    return { state: 'succeeded', slot, at: succeededAt };
+  }
 
   const earlierRuns = runsBefore(predecessor, slot);
   if (!earlierRuns.every(isFinished)) return { state: 'ignored', slot, at: undefined };
 
+  // All earlier runs have ended. Ignore successes up to the latest time that any of them may have left in the status.
   const earlierSuccesses = earlierRuns.filter(({ phase }) => phase === 'succeeded');
   const ignoredUpTo = latestOf([
     ...earlierSuccesses.map(({ finishedAt }) => finishedAt),

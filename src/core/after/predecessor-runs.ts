@@ -1,6 +1,12 @@
 /**
- * Finds out whether a slot of a predecessor has succeeded. The evidence is, in this order: its runs, the follower's
- * record, and its status. The status comes last, because it does not say which run succeeded.
+ * Finds out whether a slot of a predecessor has succeeded (`successFrom`), and if not, why not (`stateOf`).
+ *
+ * A run *counts* for a slot if it belongs to that slot or a later one. The evidence for a success is, in this order:
+ *
+ * 1. A run that counts and has succeeded.
+ * 2. The follower's record (`seen`), in which an earlier tick noted such a run before it was deleted.
+ * 3. The time of the last success in the predecessor's status (`recordedSuccess`). It comes last, because it does not
+ *    say which run succeeded. Both the remaining runs and the record can rule it out.
  */
 
 import { compileSchedule } from '#core/decide/decide.ts';
@@ -14,7 +20,7 @@ import { withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { NeededState, ScheduleRuns } from './predecessor.ts';
 
-/** Returns undefined if the timing is invalid. */
+/** Adds the timing and the slots to a schedule. Returns undefined if the timing is invalid. */
 export function withSlots(
   predecessor: Pick<ScheduleRuns, 'kind' | 'schedule' | 'runs'>,
 ): ScheduleRuns | undefined {
@@ -32,8 +38,9 @@ export function withSlots(
 export function neededSlot({ schedule, slots }: ScheduleRuns, followerSlot: Instant): Instant {
   const latest = latestAtOrBefore(slots, followerSlot);
   if (latest !== undefined) return latest;
-  // The slots of `@every` count from its last one.
-  return slots.kind === 'every' ? instant(Math.min(schedule.anchor, followerSlot)) : followerSlot;
+  // `@every 2h` has only the slots after its anchor, which is its last slot. Before the next one, that last slot is needed.
+  if (slots.kind === 'every') return instant(Math.min(schedule.anchor, followerSlot));
+  return followerSlot;
 }
 
 /** A manual run has no slot, so its creation time takes that place. */
@@ -51,7 +58,7 @@ export function runsBefore({ runs }: ScheduleRuns, slot: Instant): readonly Run[
   return runs().filter((run) => slotOf(run) < slot);
 }
 
-/** Whether the predecessor's scheduler has started or skipped the slot. */
+/** Whether the predecessor's scheduler has started or skipped the slot, and so has moved the status's anchor to it. */
 function hasHandled({ schedule }: ScheduleRuns, slot: Instant): boolean {
   return schedule.anchorFrom === 'status' && schedule.anchor >= slot;
 }
@@ -59,9 +66,14 @@ function hasHandled({ schedule }: ScheduleRuns, slot: Instant): boolean {
 /**
  * The time of the success in the status, if it may be that of a deleted run that counts.
  *
- * Suppose that the slot of 03:00 is needed, and the status has a success at 11:59. If last week's slot was backfilled
- * until 11:59, that backfill is the success. If the run of 03:00 is unfinished, or failed at noon, it is not the success
- * either. Runs of later slots contradict nothing: a predecessor that runs every minute always has an unfinished one.
+ * Suppose that the slot of 03:00 is needed, and the status has a success at 11:59. The remaining runs decide:
+ *
+ * | A remaining run                               | The success counts                                     |
+ * | --------------------------------------------- | ------------------------------------------------------ |
+ * | A backfill of last week, which ended at 11:59 | No: it is that backfill's                              |
+ * | The run of 03:00, unfinished                  | No: it is another run's                                |
+ * | The run of 03:00, which failed at 03:08       | Yes: a later run has succeeded, and was deleted        |
+ * | The run of 12:00, unfinished                  | Yes: a frequent predecessor always has one of those    |
  */
 function successInStatus(predecessor: ScheduleRuns, slot: Instant): Instant | undefined {
   const at = predecessor.schedule.recordedSuccess;
@@ -75,27 +87,34 @@ function successInStatus(predecessor: ScheduleRuns, slot: Instant): Instant | un
 function isStatusIgnored(predecessor: ScheduleRuns, slot: Instant): boolean {
   const { seen, schedule } = predecessor;
   if (seen?.state !== 'ignored') return false;
+  // The record ignores successes up to `seen.at`, or all of them while that is not set.
   const hasSucceededSince = seen.at !== undefined && (schedule.recordedSuccess ?? 0) > seen.at;
   if (hasSucceededSince) return false;
-  // If an edit has moved the predecessor from 03:00 to 02:30, the record of 03:00 now describes 02:30.
+  // This is `seen.slot`, unless the schedule was edited: after a move from 03:00 to 02:30, the record describes 02:30.
   const recordedSlot = neededSlot(predecessor, seen.slot);
-  // A run that is too old for 03:00 is also too old for 04:00. It may be new enough for a backfill that needs 02:00.
+  // The record also holds for later slots: the run of 02:00 is too old for 03:00, and so for 04:00. It does not hold for
+  // earlier ones: a backfill that needs 02:00 may use that run.
   return slot >= recordedSlot;
 }
 
 /** The time of the earliest success that counts for the slot. */
 export function successFrom(predecessor: ScheduleRuns, slot: Instant): Instant | undefined {
   const successes = runsFrom(predecessor, slot).filter(({ phase }) => phase === 'succeeded');
-  if (successes.length > 0)
-    return instant(successes.reduce((least, run) => Math.min(least, run.finishedAt ?? slot), Infinity));
+  const endTimes = successes.map(({ finishedAt }) => finishedAt ?? slot);
+  if (endTimes.length > 0) return endTimes.reduce((earliest, time) => instant(Math.min(earliest, time)));
+
   const { seen } = predecessor;
   if (seen?.state === 'succeeded' && seen.slot >= slot) return seen.at;
-  return isStatusIgnored(predecessor, slot) ? undefined : successInStatus(predecessor, slot);
+
+  if (isStatusIgnored(predecessor, slot)) return undefined;
+  return successInStatus(predecessor, slot);
 }
 
 /** Whether a tick would still start the slot. A slot before an edit of the calendar, or before the anchor, is not due. */
 function isDue({ schedule, timing }: ScheduleRuns, slot: Instant): boolean {
-  return slot > Math.max(schedule.anchor, timing.basesAfter) && latestAtOrBefore(timing, slot) === slot;
+  const isAfterAnchorAndEdit = slot > Math.max(schedule.anchor, timing.basesAfter);
+  const isInCalendar = latestAtOrBefore(timing, slot) === slot;
+  return isAfterAnchorAndEdit && isInCalendar;
 }
 
 /**
@@ -110,6 +129,7 @@ function anchorProvesRun(predecessor: ScheduleRuns): boolean {
 function stateInStatus(predecessor: ScheduleRuns, slot: Instant): NeededState {
   const { recordedFailures, recordedSuccess = 0 } = predecessor.schedule;
   if (!hasHandled(predecessor, slot)) return 'skipped';
+  // The status has a success since the slot, but a remaining run shows that it may not count.
   if (recordedSuccess >= slot) return 'unconfirmed';
   const hasRun = anchorProvesRun(predecessor) || Boolean(recordedFailures);
   return hasRun ? 'failed' : 'skipped';
@@ -124,7 +144,7 @@ export function stateOf(predecessor: ScheduleRuns, slot: Instant): NeededState {
   if (predecessor.schedule.suspended) return 'suspended';
   const runs = runsFrom(predecessor, slot);
   if (!runs.every(isFinished)) return 'running';
-  // Only the record keeps this success from counting. The predecessor may look healthy with it.
+  // `successFrom` found nothing, so the follower's record has ruled out this success. The predecessor may look healthy.
   if (successInStatus(predecessor, slot) !== undefined) return 'unconfirmed';
   if (runs.some(({ phase }) => phase === 'failed')) return 'failed';
   if (exclusionAt(predecessor.timing, slot) !== undefined) return 'excluded';

@@ -31,12 +31,13 @@ export function awaitsEndOfEarlierRun(seen: SeenResult | undefined): boolean {
   return seen?.state === 'ignored' && seen.at === undefined;
 }
 
-/** Returns undefined if the record is missing, malformed, or about another predecessor, such as a deleted one. */
+/** Returns undefined if the record is missing, unusable, or about another predecessor, such as a deleted one. */
 export function readResult(follower: KubeObject, predecessor: KubeObject): SeenResult | undefined {
   const text = follower.metadata.annotations?.[AFTER_RESULT_ANNOTATION];
   if (text === undefined) return undefined;
   const [uid, slotText = '', state, atText = ''] = text.split(' ');
   const slot = parseInstant(slotText);
+  // An `ignored` record whose time is missing or malformed ignores every success, until a tick sets the time.
   const at = parseInstant(atText);
   if (uid !== predecessor.metadata.uid || slot === undefined) return undefined;
   if (state === 'ignored') return { state, slot, at };

@@ -25,8 +25,8 @@ export type WaitingLookup = (blocker: ObjectKey, group?: ConcurrencyGroup) => re
 /** A schedule that is unhealthy or waiting, and so blocks its own followers. */
 interface Blocker {
   readonly key: ObjectKey;
-  /** Its slots up to this time are in trouble. Later ones may still succeed as usual. */
-  readonly upTo: Instant;
+  /** Its slots up to this time have failed or are held. Later ones may still succeed as usual, and block nobody yet. */
+  readonly troubledUntil: Instant;
 }
 
 /** A follower's slot that cannot start, and the predecessor's slot that it needs. */
@@ -36,6 +36,7 @@ interface HeldSlot {
   readonly needed: Instant | undefined;
 }
 
+/** All listed schedules, by the `linkId` of the predecessor that they name. Those that name none are under undefined. */
 function followersByPredecessor(input: PredecessorInput): ReadonlyMap<string | undefined, Member[]> {
   const { kinds, observed, listed = observed } = input;
   const all = kinds.flatMap((kind) =>
@@ -58,6 +59,7 @@ export function waitingLookup(input: PredecessorInput): WaitingLookup {
   function slotToStart(member: Member): Instant | undefined {
     const read = readSchedule(member);
     if (read === undefined || read.schedule.suspended) return undefined;
+    // Only a schedule that Minutehand starts can be held. Kubernetes starts the others, whatever they name.
     if (writerOf(member.kind, member.object, settings).state !== 'ours') return undefined;
     const { timing, schedule } = read;
     return latestAtOrBefore(timing, now, schedule.anchor) ?? firstAfter(timing, now);
@@ -69,39 +71,46 @@ export function waitingLookup(input: PredecessorInput): WaitingLookup {
     if (predecessor === undefined || predecessor.problem !== undefined) return undefined;
     const slot = slotToStart(follower);
     if (slot === undefined) return undefined;
-    // The next slot is not passed: whether this slot starts or the next one, it is this predecessor that it waits for.
+    // `holdOf` is not told of the next slot. If that one has taken over, the follower waits for the same predecessor.
     const hold = predecessor.holdOf(slot);
     return hold && { slot, needed: hold.needed?.slot };
   }
 
   /**
-   * If `extract` fails at 03:00, the slot of `load` at 04:00 waits, although it is not due yet. A weekly follower that
-   * needs next Sunday's run does not. `load` is then in trouble up to 04:00, so `report`, which needs that slot, waits too.
+   * The direct followers that a blocker holds, each as a blocker of its own. Suppose that `extract` fails at 03:00:
+   *
+   * - `load`, at 04:00, needs that run. It is returned although it is not due yet, and is troubled until 04:00.
+   * - A weekly follower needs next Sunday's run, which may still succeed. It is not returned.
    */
-  function heldFollowers({ key, upTo }: Blocker): readonly (Blocker & Member)[] {
+  function heldFollowers({ key, troubledUntil }: Blocker): readonly (Blocker & Member)[] {
     const direct = followers().get(linkId(key)) ?? [];
     return direct.flatMap((follower) => {
       const held = memoized(heldSlots, follower.object, () => findHeldSlot(follower));
       if (held === undefined) return [];
-      if (held.needed !== undefined && held.needed > upTo) return [];
-      return { ...follower, key: keyOf(follower.object), upTo: later(now, held.slot) };
+      const needsLaterRun = held.needed !== undefined && held.needed > troubledUntil;
+      if (needsLaterRun) return [];
+      return { ...follower, key: keyOf(follower.object), troubledUntil: later(now, held.slot) };
     });
   }
 
-  /** A member of a group waits only once its slot is due. */
+  /** The members that wait for a concurrency group: those that have a due slot, but no run that holds the group. */
   function dueMembers(group: ConcurrencyGroup): readonly KubeObject[] {
     const holders = new Set(group.holders().map(({ member }) => member));
     const others = group.members().filter(({ object }) => !holders.has(object));
-    const due = others.filter((member) => (slotToStart(member) ?? Infinity) <= now);
+    const due = others.filter((member) => {
+      const slot = slotToStart(member);
+      return slot !== undefined && slot <= now;
+    });
     return due.map(({ object }) => object);
   }
 
+  // A breadth-first search, which starts from the unhealthy schedule and from those that wait for its group.
   return (unhealthy, group) => {
     const waiting = group === undefined ? [] : [...dueMembers(group)];
     const keys = [unhealthy, ...waiting.map(keyOf)];
     // Each follower has one predecessor, so only the schedules that the search starts from can be met twice.
     const starts = new Set(keys.map(linkId));
-    let blockers: readonly Blocker[] = keys.map((key) => ({ key, upTo: now }));
+    let blockers: readonly Blocker[] = keys.map((key) => ({ key, troubledUntil: now }));
     while (blockers.length > 0) {
       const held = blockers.flatMap(heldFollowers).filter(({ key }) => !starts.has(linkId(key)));
       waiting.push(...held.map(({ object }) => object));

@@ -1,3 +1,8 @@
+/**
+ * Part of the self-check, which inspects a finished change set before anything is applied. It asks the predecessors
+ * again, so that a bug in planning cannot start a follower early.
+ */
+
 import { openPredecessors } from '#core/after/open-predecessors.ts';
 import type { ChangeSet, ScheduleChanges } from './change-set.ts';
 import type { SelfCheckContext, SelfCheckInput } from './check-facts.ts';

@@ -1,4 +1,10 @@
-/** Keeps a follower's record of its predecessor's runs current. `#core/after/observe.ts` decides its content. */
+/**
+ * Plans the write of `minutehand.dev/after-result`. In that record, a follower notes what ticks have seen of its
+ * predecessor's runs, because Kubernetes may delete them before the follower is due.
+ *
+ * This file decides which of the predecessor's slots the record is about, and whether this tick writes it.
+ * `#core/after/observe.ts` decides what it says.
+ */
 
 import { isWatched, observeResult } from '#core/after/observe.ts';
 import type { Predecessor } from '#core/after/predecessor.ts';
@@ -12,13 +18,22 @@ import { dueSlotsOf } from './entry-timing.ts';
 import { isIndependentOfRuns } from './quiet.ts';
 import type { Entry } from './settle.ts';
 
+/** The follower's coming slot, whether or not an earlier one is due. */
 function nextSlotOf(decision: Decision): Instant | undefined {
-  return dueSlotsOf(decision)?.next ?? ('next' in decision ? decision.next : undefined);
+  const afterDueSlot = dueSlotsOf(decision)?.next;
+  if (afterDueSlot !== undefined) return afterDueSlot;
+  return 'next' in decision ? decision.next : undefined;
 }
 
 /**
- * The predecessor's slot that the record is about. If `extract` runs at 03:00 and `load` at 04:00, that is today's
- * slot from 03:00 on. Before 03:00, it is yesterday's, as long as yesterday's slot of `load` is held.
+ * The predecessor's slot that the record is about. Suppose that `extract` runs daily at 03:00, and `load` at 04:00:
+ *
+ * | Now            | `load`                     | The record is about                                      |
+ * | -------------- | -------------------------- | -------------------------------------------------------- |
+ * | Monday, 03:30  | Is not due yet             | Monday's 03:00, which its next slot needs                |
+ * | Monday, 12:00  | Is due, and held           | Monday's 03:00, which its due slot needs                 |
+ * | Monday, 12:00  | Has no due slot any more   | Nothing, unless the stored record still lacks its time   |
+ * | Tuesday, 03:00 | Is still held              | Tuesday's 03:00, because its next slot takes over        |
  */
 function slotToRecord(predecessor: Predecessor, decision: Decision, now: Instant): Instant | undefined {
   const nextSlot = nextSlotOf(decision);
@@ -26,8 +41,8 @@ function slotToRecord(predecessor: Predecessor, decision: Decision, now: Instant
   if (neededByNext !== undefined && neededByNext <= now) return neededByNext;
   const due = dueSlotsOf(decision);
   if (due !== undefined) return predecessor.needed(due.slot);
-  // No slot waits, perhaps because it has expired. A record that still awaits the end of an earlier run must get that
-  // time now. Otherwise tomorrow's first tick would set it, and so ignore tomorrow's success.
+  // While an earlier run is unfinished, the record ignores every success. The tick that first finds that run ended sets
+  // the time up to which they stay ignored. If that were left to a tick on Tuesday, it could ignore Tuesday's success.
   const seen = predecessor.read()?.seen;
   return awaitsEndOfEarlierRun(seen) ? seen?.slot : undefined;
 }
@@ -44,10 +59,11 @@ export function watchesPredecessor(predecessor: Predecessor, decision: Decision,
 export function afterResultChange(entry: Entry, now: Instant): AnnotateChange | undefined {
   const { kind, schedule, decision, predecessor } = entry;
   if (predecessor === undefined || predecessor.problem !== undefined) return undefined;
-  // These are the two reasons for which a tick reads the predecessor's runs. A tick that has them by chance writes
-  // nothing, so the result does not depend on the size of the lists.
+  // A tick asks for the predecessor's runs only if the follower may start now, or if it watches them. In a small cluster,
+  // it lists all runs anyway. It must then write the same as in a large one, so it does not use them.
   const mayStart = !isIndependentOfRuns(decision);
-  if (!mayStart && !watchesPredecessor(predecessor, decision, now)) return undefined;
+  const needsRuns = mayStart || watchesPredecessor(predecessor, decision, now);
+  if (!needsRuns) return undefined;
   if (!predecessor.areRunsRead()) return undefined;
 
   const runs = predecessor.read();

@@ -2,6 +2,12 @@
  * Decides whose fault it is that a follower's slot has no run. If the predecessor had not succeeded in time, the slot
  * is skipped, and the follower is not to blame. If it had, the follower should have started.
  *
+ * The general health rules know nothing of predecessors. They judge a `RunSeries`, which `withPredecessorWaits` adjusts:
+ *
+ * - `lostTurn(slot)` gives the reason why a slot was skipped through no fault of the schedule.
+ * - `missed` is the time from which the schedule counts as late. It is normally its oldest slot without a run.
+ * - `obstacle()` gives the cause that an alert about an overdue schedule names.
+ *
  * In the examples, `extract` runs daily at 03:00, and its follower `load` at 04:00.
  */
 
@@ -24,7 +30,8 @@ export interface FollowerFacts {
 
 /**
  * The time from which a slot can no longer start, or infinity. Monday's slot ends at its deadline, or when Tuesday's
- * takes over. That is at 03:00 on Tuesday once that time has come, and at the next slot at the latest.
+ * slot takes over, whichever comes first. The takeover is on Tuesday at 03:00, when the next `extract` is due. A hold
+ * reports it only once it has happened, so until then Tuesday's 04:00 stands in for it.
  */
 function endOfSlot({ entry, predecessor, series }: FollowerFacts, slot: Instant): number {
   const nextSlot = series.next(slot);
@@ -52,7 +59,8 @@ export function wasReleased(facts: FollowerFacts, slot: Instant): boolean {
 
   const isStillOpen = end > context.now;
   const isHeldNow = predecessor.holdOf(slot, series.next(slot)) !== undefined;
-  return !(isStillOpen && isHeldNow);
+  if (isStillOpen && isHeldNow) return false;
+  return true;
 }
 
 /**
@@ -61,6 +69,7 @@ export function wasReleased(facts: FollowerFacts, slot: Instant): boolean {
  */
 function lostToPredecessor(facts: FollowerFacts, slot: Instant): string | undefined {
   const { predecessor, series, context } = facts;
+  // One record of the history can cover a range of slots.
   const record = context.recordsOf(series.name).find((one) => one.slot <= slot && slot <= one.last);
   const isRecorded = record !== undefined && reasonOf(record) === 'behindPredecessor';
   const isLost = isRecorded || !wasReleased(facts, slot);
@@ -78,12 +87,15 @@ function lostToPredecessor(facts: FollowerFacts, slot: Instant): string | undefi
 function startableSince({ predecessor, series }: FollowerFacts, dueSlot: Instant): Instant | undefined {
   const successAt = predecessor.releasedAt(dueSlot);
   const needed = predecessor.needed(dueSlot);
-  // An hourly follower has many slots that need the same run. The first of them was the first chance.
+  // The follower's first slot at or after the needed one. An hourly follower has many slots that need the same run.
   const firstServedSlot = needed && series.next(instant(needed - 1));
   return latestOf([successAt, firstServedSlot]);
 }
 
-/** The time from which a released follower counts as late. The wait for the predecessor is no delay of its own. */
+/**
+ * The time from which a released follower counts as late. If `extract` succeeds at 06:00 and `load` has no run at 06:01,
+ * `load` is one minute late, and not two hours.
+ */
 function lateSince(facts: FollowerFacts, dueSlot: Instant): Instant | undefined {
   const { predecessor, series, context } = facts;
   const oldestUnstartedSlot = series.missed;

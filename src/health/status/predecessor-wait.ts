@@ -1,6 +1,8 @@
 /**
  * Diagnoses a follower whose due slot is held. It stays quiet while its predecessor's alert explains the wait, so that
  * one failure gives one alert. If no other alert will come, the follower is overdue after six hours.
+ *
+ * In the examples, `extract` runs at 03:00, its follower `load` at 04:00, and `report` follows `load`.
  */
 
 import type { NeededState, Predecessor, PredecessorHold } from '#core/after/predecessor.ts';
@@ -17,17 +19,21 @@ import { type Diagnosis, type HealthContext, MAX_HOLD_SECONDS, type RunFacts } f
 import { diagnoseHeld, diagnoseSeries } from './judge.ts';
 import type { RunSeries } from './run-series.ts';
 
-/** In these states, the predecessor may be healthy or paused, and no run of it is coming for the slot. */
-const SILENT_STATES: readonly NeededState[] = ['suspended', 'excluded', 'skipped', 'unconfirmed'];
+/**
+ * In these states, no run is coming for the needed slot, and yet the predecessor sends no alert: it is paused, or it
+ * may be healthy.
+ */
+const STATES_WITHOUT_ALERT: readonly NeededState[] = ['suspended', 'excluded', 'skipped', 'unconfirmed'];
 
-/** Whether an alert about the predecessor would reach those who get the follower's. */
+/** Whether an alert about the predecessor would reach a sink, such as a chat, that gets the follower's alerts. */
 function canAlertSameSink({ kind, object }: Member, { series, context }: FollowerFacts): boolean {
   const { namespace = '', name } = object.metadata;
+  // A predecessor outside this tick's selector is judged elsewhere, if at all.
   const isSelected = context.referents.find(kind.resource, namespace, name).state === 'found';
   // A paused schedule does not report even an invalid expression.
   const isPaused = context.entries?.get(keyId(keyOf(object)))?.schedule.suspended === true;
-  // Without notifications, only metrics and `status` report health, and they cover both schedules.
-  const sharesSink = context.sharesSink?.(series.object, object) !== false;
+  // `sharesSink` is not set without notifications. Then only metrics and `status` report health, and they cover both.
+  const sharesSink = context.sharesSink?.(series.object, object) ?? true;
   return isSelected && !isPaused && !isMuted(object.metadata, context.now) && sharesSink;
 }
 
@@ -40,34 +46,40 @@ function hasSuccessInHistory({ object }: Member, slot: Instant, { context }: Fol
 }
 
 /**
- * Whether the wait ends by itself, or another alert covers it.
+ * Whether a long wait would go unreported if the follower stayed quiet. The first matching row decides.
  *
- * | The predecessor's needed slot              | The follower needs its own alert          |
- * | ------------------------------------------ | ----------------------------------------- |
- * | Has succeeded, so the next slot starts     | No                                        |
- * | Is in a silent state                       | Yes                                       |
- * | Is due, running or failed, or is invalid   | Only if the predecessor's alert is unheard |
+ * | The predecessor                                    | Own alert | Because                                   |
+ * | -------------------------------------------------- | --------- | ----------------------------------------- |
+ * | Is missing                                         | No        | The follower is already `Misconfigured`   |
+ * | Has succeeded, for the follower's next slot        | No        | That slot is about to start               |
+ * | Is in one of `STATES_WITHOUT_ALERT`                | Yes       | The predecessor reports nothing           |
+ * | Has a success that only the history knows          | Yes       | The predecessor looks healthy             |
+ * | Alerts in the same place as the follower           | No        | Its alert names the follower              |
+ * | Waits for a schedule whose alert covers the chain  | No        | That alert names the follower             |
+ * | Any other, such as a muted one that has failed     | Yes       | Nobody hears of the predecessor's trouble |
  */
-function needsNoOwnAlert(
-  predecessor: Predecessor,
-  { needed }: PredecessorHold,
-  facts: FollowerFacts,
-): boolean {
+function needsOwnAlert(predecessor: Predecessor, { needed }: PredecessorHold, facts: FollowerFacts): boolean {
   const { member } = predecessor;
-  // A missing predecessor already makes the follower `Misconfigured`.
-  if (member === undefined || needed?.state === 'succeeded') return true;
-  if (needed !== undefined && SILENT_STATES.includes(needed.state)) return false;
-  if (needed?.state === 'failed' && hasSuccessInHistory(member, needed.slot, facts)) return false;
-  if (canAlertSameSink(member, facts)) return true;
-  return needed?.state === 'due' && isExplainedAbove(predecessor, needed.slot, facts);
+  if (member === undefined) return false;
+  if (needed?.state === 'succeeded') return false;
+  if (needed !== undefined && STATES_WITHOUT_ALERT.includes(needed.state)) return true;
+  if (needed?.state === 'failed' && hasSuccessInHistory(member, needed.slot, facts)) return true;
+  if (canAlertSameSink(member, facts)) return false;
+  if (needed?.state === 'due' && isReportedUpTheChain(predecessor, needed.slot, facts)) return false;
+  return true;
 }
 
-/** `report` waits for `load`, which is muted and waits for `extract`. The alert about `extract` names both. */
-function isExplainedAbove(predecessor: Predecessor, slot: Instant, facts: FollowerFacts): boolean {
+/**
+ * Whether the predecessor's own slot waits for a third schedule, whose alert covers both waits. Suppose that `report`
+ * waits for `load`, which is muted and waits for `extract`. The alert about `extract` names `load` and `report`.
+ */
+function isReportedUpTheChain(predecessor: Predecessor, slot: Instant, facts: FollowerFacts): boolean {
   const above = predecessor.above();
   if (above === undefined || above.problem !== undefined) return false;
   const hold = above.holdOf(slot);
-  return hold !== undefined && needsNoOwnAlert(above, hold, facts);
+  if (hold === undefined) return false;
+  const isUnreported = needsOwnAlert(above, hold, facts);
+  return !isUnreported;
 }
 
 /**
@@ -84,6 +96,17 @@ function isAlwaysLate(hold: PredecessorHold, oldest: Instant, facts: FollowerFac
   return isUnderWay && hasLostSlot && hasSucceededSince;
 }
 
+/**
+ * If `load` is held from 04:00 behind a paused `extract`, it is quiet until 10:00, and overdue afterwards.
+ * @param oldest the follower's oldest slot without a run
+ */
+function isOverdue(hold: PredecessorHold, oldest: Instant, facts: FollowerFacts): boolean {
+  if (facts.context.now - oldest <= MAX_HOLD_SECONDS) return false;
+  // A predecessor that cannot be read cannot be trusted to alert.
+  if (hold.code === 'unreadable') return true;
+  return needsOwnAlert(facts.predecessor, hold, facts) || isAlwaysLate(hold, oldest, facts);
+}
+
 /** Returns undefined unless the predecessor is the reason why a due slot has no run. */
 export function diagnosePredecessorWait(
   entry: Entry,
@@ -97,19 +120,18 @@ export function diagnosePredecessorWait(
   const hold = predecessor.holdOf(due.slot, due.next);
   if (hold === undefined) return undefined;
   const facts = { entry, predecessor, series, context };
-  // Monday's slot was released at 03:10, and is still due on Tuesday. Something else has kept it from starting.
+  // `extract` succeeded on Monday at 03:10, but Monday's slot of `load` is still due on Tuesday at 03:00, when the next
+  // slot takes over. The predecessor did not keep it from starting, so the general rules judge it.
   if (hold.takenOverAt !== undefined && wasReleased(facts, due.slot)) return undefined;
 
-  const isUnreadable = hold.code === 'unreadable';
-  const isLong = context.now - oldest > MAX_HOLD_SECONDS;
-  const isOverdue =
-    isLong &&
-    (isUnreadable || !needsNoOwnAlert(predecessor, hold, facts) || isAlwaysLate(hold, oldest, facts));
-  // The general rules call the slot overdue, which alerts. `diagnoseHeld` stays quiet.
-  if (isOverdue) return diagnoseSeries({ ...series, obstacle: () => hold.what }, context);
-  if (isUnreadable) return diagnoseHeld(series, context, hold.what, oldest);
-  const message = `the due slot ${decision.state === 'expired' ? 'has expired' : 'is held'}: ${hold.what}`;
-  return diagnoseHeld(series, context, message, oldest);
+  // The general rules call a slot without a run overdue, which alerts. The hold becomes the alert's cause.
+  if (isOverdue(hold, oldest, facts))
+    return diagnoseSeries({ ...series, obstacle: () => hold.what }, context);
+
+  // `diagnoseHeld` shows the wait in `status`, and sends no alert.
+  if (hold.code === 'unreadable') return diagnoseHeld(series, context, hold.what, oldest);
+  const slotState = decision.state === 'expired' ? 'has expired' : 'is held';
+  return diagnoseHeld(series, context, `the due slot ${slotState}: ${hold.what}`, oldest);
 }
 
 /** Adds the waiting schedules to the message of an unhealthy schedule, because they send no alert of their own. */

@@ -1,6 +1,9 @@
 /**
- * Finds what a pause, a freeze or a last date of a predecessor does to its follower after the window, which is the week
- * whose firings a diff lists. If `extract` gets a last date next month, `load` ends then too.
+ * Compares a follower's forecasts before a change (`base`) and after it (`head`). The follower's own manifest may be
+ * unchanged: if `extract` gets a last date next month, its follower `load` ends then too.
+ *
+ * A diff lists each firing in its window, which is a week by default. `laterRelease` finds the first difference after
+ * the window, and `followerStarts` gives the next slot that starts on each side.
  */
 
 import { asDecidedEntry } from '#core/forecast/entries.ts';
@@ -25,6 +28,7 @@ function predecessorsOf(follower: ChainLink): readonly ChainLink[] {
   return found;
 }
 
+/** Whether the schedule is paused, or has an exclusion such as a freeze or a last date. */
 function skipsSlots({ isPaused, timing }: ChainLink): boolean {
   return isPaused || Boolean(timing.calendar?.exclusions.length);
 }
@@ -50,8 +54,12 @@ function predecessorsDifferFrom(base: ChainLink, head: ChainLink, now: Instant):
   const inHead = predecessorsOf(head);
   // Predecessors that skip no slot release every slot of the follower, at whatever times they run.
   if (![...inBase, ...inHead].some(skipsSlots)) return undefined;
-  const longer = inBase.length > inHead.length ? inBase : inHead;
-  return earliestOf(longer.map((_, index) => firstDifference(inBase[index], inHead[index], now)));
+  // Compare the chains level by level. The shorter one has undefined at the levels that it lacks.
+  const levels = Math.max(inBase.length, inHead.length);
+  const differences = Array.from({ length: levels }, (_, level) =>
+    firstDifference(inBase[level], inHead[level], now),
+  );
+  return earliestOf(differences);
 }
 
 /** The slots that start in the year from this time on, including one at that very time. */
@@ -65,7 +73,10 @@ function startsInYear(follower: ChainLink, from: Instant): ReadonlySet<Instant> 
   return slots;
 }
 
-/** The first slot after the window that only one side's predecessors release. */
+/**
+ * The first slot after the window that starts on only one side. If a change freezes `extract` from 20 December, that is
+ * the slot of `load` on 20 December, as `removed`. `before` and `after` count each side's starts in the year from then.
+ */
 export function laterRelease(
   base: ChainLink | undefined,
   head: ChainLink | undefined,
@@ -89,6 +100,7 @@ export function laterRelease(
   return {
     slot,
     change: slot === removed ? 'removed' : 'added',
+    // If a freeze is moved, it removes some slots and adds others. This is the first of the other sort.
     oppositeSlot: slot === removed ? added : removed,
     isEnd: head.nextStart(until) === undefined,
     zone: head.timing.zone,
@@ -97,7 +109,7 @@ export function laterRelease(
   };
 }
 
-/** The verdict's next slot, unless that is held for good. */
+/** The next slot in the schedule's verdict. If the predecessor never releases it, the first later one that starts. */
 function nextStartOf(side: DiffedSchedule | undefined, follower: ChainLink | undefined): Instant | undefined {
   const next = nextSlotOfVerdict(side?.changes.verdict);
   if (next === undefined || follower === undefined || follower.isReleased(next)) return next;
@@ -110,13 +122,13 @@ export function followerStarts(
   head: DiffedSchedule | undefined,
   followerOf: FollowerFinder,
 ): FollowerStarts | undefined {
-  const old = followerOf(base?.entry);
-  const fresh = followerOf(head?.entry);
-  if (old === undefined && fresh === undefined) return undefined;
+  const inBase = followerOf(base?.entry);
+  const inHead = followerOf(head?.entry);
+  if (inBase === undefined && inHead === undefined) return undefined;
   return {
-    predecessor: fresh && asDecidedEntry(head?.entry)?.predecessor?.label,
-    isCutOff: fresh?.isCutOff === true,
-    before: nextStartOf(base, old),
-    after: nextStartOf(head, fresh),
+    predecessor: inHead && asDecidedEntry(head?.entry)?.predecessor?.label,
+    isCutOff: inHead?.isCutOff === true,
+    before: nextStartOf(base, inBase),
+    after: nextStartOf(head, inHead),
   };
 }
