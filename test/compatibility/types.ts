@@ -1,6 +1,6 @@
 /** Describes exported types by their structure, so that internal names and files can change. */
 import { join, resolve } from 'node:path';
-import { API, type Checker, SignatureKind, SymbolFlags, type Type } from 'typescript/unstable/sync';
+import { API, type Checker, SignatureKind, SymbolFlags, type Type } from 'typescript/sync';
 import { inDirectory } from './interfaces.ts';
 
 /** A type, with the variants of a union merged. */
@@ -93,7 +93,7 @@ export function exportedShapes(file: string): Promise<Shape[]> {
     const api = new API({ cwd });
     try {
       const [{ checker, program }] = api
-        .updateSnapshot({ openProjects: [join(cwd, 'tsconfig.json')] })
+        .createSnapshot({ openProjects: [join(cwd, 'tsconfig.json')] })
         .getProjects();
       const module = checker.getSymbolAtLocation(program.getSourceFile(file));
       const exports = checker.getExportsOfModule(module).map((one): Member => {
