@@ -77,6 +77,13 @@ test.each<[string, Keys, JsonObject[], firings: string[], stopped: string[]]>([
     [],
   ],
   [
+    "a freeze that delays a weekly follower skips nothing in the chain if it ends before the next one's next slot",
+    FROZEN,
+    [load(WEEKLY), job('report', '0 5 * * 2,5', { after: 'load' })],
+    [],
+    [],
+  ],
+  [
     'excluding today, after its run, does not affect a follower that runs later today',
     { except: '2027-11-10' },
     [load('0 18 * * *')],

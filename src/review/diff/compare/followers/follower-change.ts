@@ -2,7 +2,7 @@
  * Compares a follower's forecasts before a change (`base`) and after it (`head`). The follower's own manifest may be
  * unchanged: if `extract` gets a last date next month, its follower `load` ends then too.
  *
- * A diff lists each firing in its window, which is a week by default. `laterRelease` finds the first difference after
+ * A diff lists each firing in its window, which is a week by default. `laterFollowerChange` finds the first difference after
  * the window, and `followerStarts` gives the next slot that starts on each side.
  */
 
@@ -24,7 +24,7 @@ function earliestOf(times: readonly (Instant | undefined)[]): Instant | undefine
 /** Nearest first. */
 function predecessorsOf(follower: ChainLink): readonly ChainLink[] {
   const found: ChainLink[] = [];
-  for (let link = follower.predecessor; link !== undefined; link = link.predecessor) found.push(link);
+  for (let link = follower.linkAbove; link !== undefined; link = link.linkAbove) found.push(link);
   return found;
 }
 
@@ -33,6 +33,7 @@ function skipsSlots({ isPaused, timing }: ChainLink): boolean {
   return isPaused || Boolean(timing.calendar?.exclusions.length);
 }
 
+/** `resolved` is the whole calendar as text, with its exclusions. */
 function hasSameSlots({ timing: base }: ChainLink, { timing: head }: ChainLink): boolean {
   return base.resolved === head.resolved && base.zone.name === head.zone.name;
 }
@@ -77,7 +78,7 @@ function startsInYear(follower: ChainLink, from: Instant): ReadonlySet<Instant> 
  * The first slot after the window that starts on only one side. If a change freezes `extract` from 20 December, that is
  * the slot of `load` on 20 December, as `removed`. `before` and `after` count each side's starts in the year from then.
  */
-export function laterRelease(
+export function laterFollowerChange(
   base: ChainLink | undefined,
   head: ChainLink | undefined,
   { now, until }: Window,
@@ -102,6 +103,7 @@ export function laterRelease(
     change: slot === removed ? 'removed' : 'added',
     // If a freeze is moved, it removes some slots and adds others. This is the first of the other sort.
     oppositeSlot: slot === removed ? added : removed,
+    // True only if nothing starts after the window. A last date next month shows as `after: 0` instead.
     isEnd: head.nextStart(until) === undefined,
     zone: head.timing.zone,
     before: startsInYear(base, slot).size,

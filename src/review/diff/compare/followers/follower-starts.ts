@@ -31,8 +31,8 @@ export interface ChainLink {
   readonly isPaused: boolean;
   /** It never starts, because its chain has a cycle or a missing predecessor. */
   readonly isCutOff: boolean;
-  /** Undefined at the top of the chain, and for a predecessor that is missing, invalid or unreadable. */
-  readonly predecessor: ChainLink | undefined;
+  /** The predecessor's forecast. Undefined at the top of the chain, and if it is missing, invalid or unreadable. */
+  readonly linkAbove: ChainLink | undefined;
   /** Whether the predecessor releases this slot in time. */
   readonly isReleased: (slot: Instant) => boolean;
   /** The first slot after that time which starts. */
@@ -45,16 +45,16 @@ export type FollowerFinder = (entry: AnyEntry | undefined) => ChainLink | undefi
 /**
  * Builds the forecast of one schedule. Both parameters about its predecessor are undefined at the top of a chain.
  * @param predecessor the predecessor as ticks see it now. It says which of its slots is needed.
- * @param forecast the predecessor's forecast. It says when that slot starts.
+ * @param linkAbove the predecessor's forecast. It says when that slot starts.
  */
 function openLink(
   { suspended, deadlineSeconds = Infinity }: Schedule,
   timing: Timing,
   predecessor: Predecessor | undefined,
-  forecast: ChainLink | undefined,
+  linkAbove: ChainLink | undefined,
   now: Instant,
 ): ChainLink {
-  const isCutOff = predecessor?.problem !== undefined || forecast?.isCutOff === true;
+  const isCutOff = predecessor?.problem !== undefined || linkAbove?.isCutOff === true;
 
   /**
    * Whether the predecessor's needed slot has already run. A past slot is assumed to have, unless it is excluded. Even
@@ -71,15 +71,27 @@ function openLink(
     if (isCutOff) return undefined;
     const needed = predecessor?.needed(slot);
     // The top of a chain never waits. An invalid predecessor is reported by itself, so its followers do not repeat that.
-    if (forecast === undefined || needed === undefined) return slot;
-    if (hasAlreadyRun(slot, needed, forecast.timing)) return slot;
+    if (linkAbove === undefined || needed === undefined) return slot;
+    if (hasAlreadyRun(slot, needed, linkAbove.timing)) return slot;
     // The predecessor's first start at or after the needed slot, because any later slot counts too.
-    const start = forecast.nextStart(instant(needed - 1));
+    const start = linkAbove.nextStart(instant(needed - 1));
     return start && later(slot, start.at);
   }
 
   /**
-   * Whether a slot is released before its deadline, and before its next slot takes over (see `takeoverTime` in core).
+   * The time at which the next slot takes over from a held one, as `takeoverTime` decides in a tick. If the next slot
+   * needs a new run of the predecessor, that is when that run is due. If both need the same run, it is the next slot itself.
+   */
+  function takeoverOf(slot: Instant): Instant | undefined {
+    const next = firstAfter(timing, slot);
+    if (next === undefined) return undefined;
+    const neededByNext = predecessor?.needed(next);
+    const needsNewRun = neededByNext !== predecessor?.needed(slot);
+    return needsNewRun ? neededByNext : next;
+  }
+
+  /**
+   * Whether a slot is released by its deadline, and before the next slot takes over.
    *
    * `extract` is daily, and frozen from Monday to Wednesday. Thursday's run still releases Monday's slot of a weekly
    * follower. A daily follower loses three slots, because Thursday's run belongs to its slot on Thursday.
@@ -87,9 +99,8 @@ function openLink(
   function isInTime(slot: Instant, releasedAt: Instant): boolean {
     if (releasedAt === slot) return true;
     if (releasedAt > slot + deadlineSeconds) return false;
-    const next = firstAfter(timing, slot);
-    const neededByNext = next && predecessor?.needed(next);
-    return neededByNext === undefined || releasedAt < neededByNext;
+    const takeover = takeoverOf(slot);
+    return takeover === undefined || releasedAt < takeover;
   }
 
   function isReleased(slot: Instant): boolean {
@@ -105,15 +116,16 @@ function openLink(
       if (releasedAt === undefined) return undefined;
       if (isInTime(slot, releasedAt)) return { slot, at: releasedAt };
       if (releasedAt > now + MAX_REACH) return undefined;
-      // Of the slots before the release, only the last one can still be waiting.
-      slot = latestAtOrBefore(timing, releasedAt, slot) ?? firstAfter(timing, slot);
+      // This slot is lost. Of the later slots up to the release, only the last one can still be waiting, so skip to it.
+      const lastBeforeRelease: Instant | undefined = latestAtOrBefore(timing, releasedAt, slot);
+      slot = lastBeforeRelease ?? firstAfter(timing, slot);
     }
     return undefined;
   }
 
   const starts = new Map<Instant, Start | undefined>();
   const nextStart = (after: Instant): Start | undefined => memoized(starts, after, () => searchStart(after));
-  return { timing, isPaused: suspended, isCutOff, predecessor: forecast, isReleased, nextStart };
+  return { timing, isPaused: suspended, isCutOff, linkAbove, isReleased, nextStart };
 }
 
 /** Opens each predecessor once, so that its followers share its searches. */
