@@ -48,7 +48,7 @@ function endOfSlot({ entry, predecessor, series }: FollowerFacts, slot: Instant)
  * - A success at 04:30 did too, unless the slot is still open and something holds it, such as unreadable runs.
  * - A success at 04:59:30 did not, because the next tick came after the deadline.
  */
-export function wasReleased(facts: FollowerFacts, slot: Instant): boolean {
+export function hadChanceToStart(facts: FollowerFacts, slot: Instant): boolean {
   const { predecessor, series, context } = facts;
   const successAt = predecessor.releasedAt(slot);
   if (successAt === undefined) return false;
@@ -72,7 +72,7 @@ function lostToPredecessor(facts: FollowerFacts, slot: Instant): string | undefi
   // One record of the history can cover a range of slots.
   const record = context.recordsOf(series.name).find((one) => one.slot <= slot && slot <= one.last);
   const isRecorded = record !== undefined && reasonOf(record) === 'behindPredecessor';
-  const isLost = isRecorded || !wasReleased(facts, slot);
+  const isLost = isRecorded || !hadChanceToStart(facts, slot);
   return isLost ? behindPredecessorCause(predecessor.label) : undefined;
 }
 
@@ -119,8 +119,8 @@ export function withPredecessorWaits(entry: Entry, series: RunSeries, context: H
 
   // `diagnosePredecessorWait` judges a slot that is still held. Only a released one reaches the general rules.
   const due = dueSlotsOf(decision);
-  const isReleased = due !== undefined && predecessor.holdOf(due.slot, due.next) === undefined;
-  if (!isReleased) return { ...series, lostTurn };
+  const isReleasedNow = due !== undefined && predecessor.holdOf(due.slot, due.next) === undefined;
+  if (!isReleasedNow) return { ...series, lostTurn };
 
   // If the success came after the deadline, the alert about the overdue follower names the predecessor.
   const whyExpired = (): string | undefined =>

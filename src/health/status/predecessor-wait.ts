@@ -14,7 +14,7 @@ import { isMuted } from '#core/object/mute.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { listed } from '#core/text/plural.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { type FollowerFacts, wasReleased } from './follower-slots.ts';
+import { type FollowerFacts, hadChanceToStart } from './follower-slots.ts';
 import { type Diagnosis, type HealthContext, MAX_HOLD_SECONDS, type RunFacts } from './health.ts';
 import { diagnoseHeld, diagnoseSeries } from './judge.ts';
 import type { RunSeries } from './run-series.ts';
@@ -45,11 +45,25 @@ function hasSuccessInHistory({ object }: Member, slot: Instant, { context }: Fol
   return context.recordsOfOther(object).some(({ outcome, last }) => outcome === 'succeeded' && last >= slot);
 }
 
+interface Wait {
+  readonly predecessor: Predecessor;
+  readonly hold: PredecessorHold;
+}
+
+/** What a schedule in the middle of a chain waits for. Undefined if its slot is not held, or if its link is broken. */
+function waitOf(middle: Predecessor, slot: Instant): Wait | undefined {
+  const predecessor = middle.above();
+  if (predecessor === undefined || predecessor.problem !== undefined) return undefined;
+  const hold = predecessor.holdOf(slot);
+  return hold && { predecessor, hold };
+}
+
 /**
  * Whether a long wait would go unreported if the follower stayed quiet. The first matching row decides.
  *
  * | The predecessor                                    | Own alert | Because                                   |
  * | -------------------------------------------------- | --------- | ----------------------------------------- |
+ * | Cannot be read                                     | Yes       | Nothing can be said about it              |
  * | Is missing                                         | No        | The follower is already `Misconfigured`   |
  * | Has succeeded, for the follower's next slot        | No        | That slot is about to start               |
  * | Is in one of `STATES_WITHOUT_ALERT`                | Yes       | The predecessor reports nothing           |
@@ -58,28 +72,21 @@ function hasSuccessInHistory({ object }: Member, slot: Instant, { context }: Fol
  * | Waits for a schedule whose alert covers the chain  | No        | That alert names the follower             |
  * | Any other, such as a muted one that has failed     | Yes       | Nobody hears of the predecessor's trouble |
  */
-function needsOwnAlert(predecessor: Predecessor, { needed }: PredecessorHold, facts: FollowerFacts): boolean {
+function needsOwnAlert(predecessor: Predecessor, hold: PredecessorHold, facts: FollowerFacts): boolean {
   const { member } = predecessor;
+  const { needed } = hold;
+  if (hold.code === 'unreadable') return true;
   if (member === undefined) return false;
   if (needed?.state === 'succeeded') return false;
   if (needed !== undefined && STATES_WITHOUT_ALERT.includes(needed.state)) return true;
   if (needed?.state === 'failed' && hasSuccessInHistory(member, needed.slot, facts)) return true;
   if (canAlertSameSink(member, facts)) return false;
-  if (needed?.state === 'due' && isReportedUpTheChain(predecessor, needed.slot, facts)) return false;
-  return true;
-}
 
-/**
- * Whether the predecessor's own slot waits for a third schedule, whose alert covers both waits. Suppose that `report`
- * waits for `load`, which is muted and waits for `extract`. The alert about `extract` names `load` and `report`.
- */
-function isReportedUpTheChain(predecessor: Predecessor, slot: Instant, facts: FollowerFacts): boolean {
-  const above = predecessor.above();
-  if (above === undefined || above.problem !== undefined) return false;
-  const hold = above.holdOf(slot);
-  if (hold === undefined) return false;
-  const isUnreported = needsOwnAlert(above, hold, facts);
-  return !isUnreported;
+  // Suppose that `report` waits for `load`, which is muted and waits for `extract`. An alert about `extract` names both,
+  // so ask the same question one link up. `facts` stays that of `report`, whose sinks the alert must reach.
+  const waitAbove = needed?.state === 'due' ? waitOf(predecessor, needed.slot) : undefined;
+  if (waitAbove === undefined) return true;
+  return needsOwnAlert(waitAbove.predecessor, waitAbove.hold, facts);
 }
 
 /**
@@ -102,8 +109,6 @@ function isAlwaysLate(hold: PredecessorHold, oldest: Instant, facts: FollowerFac
  */
 function isOverdue(hold: PredecessorHold, oldest: Instant, facts: FollowerFacts): boolean {
   if (facts.context.now - oldest <= MAX_HOLD_SECONDS) return false;
-  // A predecessor that cannot be read cannot be trusted to alert.
-  if (hold.code === 'unreadable') return true;
   return needsOwnAlert(facts.predecessor, hold, facts) || isAlwaysLate(hold, oldest, facts);
 }
 
@@ -120,9 +125,10 @@ export function diagnosePredecessorWait(
   const hold = predecessor.holdOf(due.slot, due.next);
   if (hold === undefined) return undefined;
   const facts = { entry, predecessor, series, context };
-  // `extract` succeeded on Monday at 03:10, but Monday's slot of `load` is still due on Tuesday at 03:00, when the next
-  // slot takes over. The predecessor did not keep it from starting, so the general rules judge it.
-  if (hold.takenOverAt !== undefined && wasReleased(facts, due.slot)) return undefined;
+  // `extract` succeeded on Monday, but `load` did not start, perhaps because its Job was rejected. From Tuesday at 03:00,
+  // that slot is held, because the next one has taken over. The wait is not its cause, so the general rules judge it.
+  const isTakenOver = hold.takenOverAt !== undefined;
+  if (isTakenOver && hadChanceToStart(facts, due.slot)) return undefined;
 
   // The general rules call a slot without a run overdue, which alerts. The hold becomes the alert's cause.
   if (isOverdue(hold, oldest, facts))

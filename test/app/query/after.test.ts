@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { PLAN } from '#backups/api/resources.ts';
 import { withLiveState } from '#review/diff/compare/state/live-state.ts';
 import {
   commandAt,
@@ -301,6 +302,18 @@ test.each([
     expect(health === 'overdue').toBe(isOverdue);
   },
 );
+
+test('if a muted load waits for an unreadable Plan, report is overdue after six hours', async () => {
+  const [backup, load] = situation('after-a-failed-backup').schedules;
+  const muted = { ...load, annotations: { mute: 'true' } };
+  const report = { ...load, name: 'report', after: 'load' };
+  const store = sketchedStore({ now: '10 12:00', schedules: [backup, muted, report] });
+  store.setListing(PLAN, { state: 'unreadable', reason: 'timeout' });
+  const { stdout } = await commandAt(store, '10 12:00', 'status -n shop -o json');
+  expect(JSON.parse(stdout).schedules).toContainEqual(
+    expect.objectContaining({ name: 'report', health: 'overdue' }),
+  );
+});
 
 test.each([
   ['failed', '--from 2027-03-09 --to 2027-03-10', 0, ['load']],
