@@ -107,6 +107,7 @@ function findCycleMembers(all: Observed, lists: MemberLists): ReadonlySet<string
 
 const cycleMembers = new WeakMap<Observed, ReadonlySet<string>>();
 
+/** Every annotation counts, also that of a CronJob that is not handed over yet: its handover would stop them all. */
 export function isInCycle(follower: KubeObject, lists: MemberLists): boolean {
   const all = allLists(lists);
   const members = memoized(cycleMembers, all, () => findCycleMembers(all, lists));

@@ -73,7 +73,7 @@ export function observeResult(
 ): SeenResult | undefined {
   const succeededAt = successFrom(predecessor, slot);
   if (succeededAt !== undefined) {
-    // A Job that stays is its own proof, so the write is saved.
+    // A Job that stays is its own proof, so no record is needed.
     if (!isWatched(predecessor, slot)) return undefined;
     return { state: 'succeeded', slot, at: succeededAt };
   }
@@ -81,7 +81,9 @@ export function observeResult(
   const earlierRuns = runsBefore(predecessor, slot);
   if (!earlierRuns.every(isFinished)) return { state: 'ignored', slot, at: undefined };
 
-  // All earlier runs have ended. Ignore successes up to the latest time that any of them may have left in the status.
+  // All earlier runs have ended. One of them may have left its success in the status, so ignore successes up to the
+  // latest of three times: the end of those that still exist, the time by which the deleted ones had ended, and the
+  // success that the status has now.
   const earlierSuccesses = earlierRuns.filter(({ phase }) => phase === 'succeeded');
   const ignoredUpTo = latestOf([
     ...earlierSuccesses.map(({ finishedAt }) => finishedAt),

@@ -84,7 +84,7 @@ function takeoverTime(
   { slot, next, now, graceSeconds }: FollowerSlot,
 ): Instant | undefined {
   if (next === undefined) return undefined;
-  // A slot that is on time always starts. If `load` runs at 02:59, a tick at 03:00:05 must not drop it.
+  // Nothing takes over from a slot that is on time. If `load` runs at 02:59, a tick at 03:00:05 must not drop it.
   if (now - slot <= graceSeconds) return undefined;
   const neededByNext = neededSlot(predecessor, next);
   const needsNewRun = neededByNext > neededSlot(predecessor, slot);

@@ -112,6 +112,7 @@ export function successFrom(predecessor: ScheduleRuns, slot: Instant): Instant |
 
 /** Whether a tick would still start the slot. A slot before an edit of the calendar, or before the anchor, is not due. */
 function isDue({ schedule, timing }: ScheduleRuns, slot: Instant): boolean {
+  // An edit of a calendar starts no run for the past, so no slot up to `basesAfter` is due.
   const isAfterAnchorAndEdit = slot > Math.max(schedule.anchor, timing.basesAfter);
   const isInCalendar = latestAtOrBefore(timing, slot) === slot;
   return isAfterAnchorAndEdit && isInCalendar;
@@ -122,7 +123,8 @@ function isDue({ schedule, timing }: ScheduleRuns, slot: Instant): boolean {
  * slots, and only its count of failures shows that a run has started.
  */
 function anchorProvesRun(predecessor: ScheduleRuns): boolean {
-  return slotRulesOf(predecessor).suspendedSlots === 'owed';
+  const keepsPausedSlotDue = slotRulesOf(predecessor).suspendedSlots === 'owed';
+  return keepsPausedSlotDue;
 }
 
 /** What the status says about a slot that has neither a run nor a success that counts. */

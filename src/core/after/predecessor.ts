@@ -2,6 +2,10 @@
  * A *follower* names its *predecessor* in `minutehand.dev/after`. Each slot of the follower *needs* one slot of the
  * predecessor, and is *held* until a success *releases* it. If `extract` runs at 03:00 and `load` at 04:00, Tuesday's
  * slot of `load` needs Tuesday's slot of `extract`.
+ *
+ * A run *counts* if it is for the needed slot or a later one. Monday's slow run does not, even if it ends on Tuesday.
+ * If Tuesday's slot of `load` is still held when Wednesday's `extract` is due, Wednesday's slot *takes over*, and
+ * Tuesday's never starts.
  */
 
 import type { Member } from '#core/group/members.ts';

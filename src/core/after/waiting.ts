@@ -71,7 +71,7 @@ export function waitingLookup(input: PredecessorInput): WaitingLookup {
     if (predecessor === undefined || predecessor.problem !== undefined) return undefined;
     const slot = slotToStart(follower);
     if (slot === undefined) return undefined;
-    // `holdOf` is not told of the next slot. If that one has taken over, the follower waits for the same predecessor.
+    // Only the needed slot is looked at. Whether this slot or the next one starts in the end, it waits for this predecessor.
     const hold = predecessor.holdOf(slot);
     return hold && { slot, needed: hold.needed?.slot };
   }
@@ -89,6 +89,7 @@ export function waitingLookup(input: PredecessorInput): WaitingLookup {
       if (held === undefined) return [];
       const needsLaterRun = held.needed !== undefined && held.needed > troubledUntil;
       if (needsLaterRun) return [];
+      // The follower's held slot may lie ahead, at 04:00. Its own followers wait if they need that slot or an earlier one.
       return { ...follower, key: keyOf(follower.object), troubledUntil: later(now, held.slot) };
     });
   }

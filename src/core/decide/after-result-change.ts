@@ -59,11 +59,10 @@ export function watchesPredecessor(predecessor: Predecessor, decision: Decision,
 export function afterResultChange(entry: Entry, now: Instant): AnnotateChange | undefined {
   const { kind, schedule, decision, predecessor } = entry;
   if (predecessor === undefined || predecessor.problem !== undefined) return undefined;
-  // A tick asks for the predecessor's runs only if the follower may start now, or if it watches them. In a small cluster,
-  // it lists all runs anyway. It must then write the same as in a large one, so it does not use them.
-  const mayStart = !isIndependentOfRuns(decision);
-  const needsRuns = mayStart || watchesPredecessor(predecessor, decision, now);
-  if (!needsRuns) return undefined;
+  // In a large cluster, a tick reads the predecessor's runs only if the follower has something to do, or watches them.
+  // In a small one it has all runs, but applies the same condition, so that both write the same records.
+  const isIdle = isIndependentOfRuns(decision);
+  if (isIdle && !watchesPredecessor(predecessor, decision, now)) return undefined;
   if (!predecessor.areRunsRead()) return undefined;
 
   const runs = predecessor.read();

@@ -18,6 +18,7 @@ export function afterFinding(
   return { code: 'InvalidField', severity, path, ...text, what };
 }
 
+/** Any misconfiguration stops a Plan's deletions, because its author's intent is in doubt. Its backups continue. */
 const ON_A_PLAN = afterFinding('warning', {
   what: 'has no effect on a Plan, because a failed job must not stop backups',
   why: 'nothing is deleted for this Plan until it is fixed',
@@ -26,6 +27,7 @@ const ON_A_PLAN = afterFinding('warning', {
 
 /** Reports the annotation on a kind that cannot wait. */
 function unsupportedKind({ object: { kind }, restoreEvidence }: Schedule): Finding {
+  // The core tests for a capability, and not for a kind's name. Only a schedule that takes backups has this one.
   const isPlan = restoreEvidence !== undefined;
   if (isPlan) return ON_A_PLAN;
   return afterFinding('warning', {
@@ -70,7 +72,10 @@ export function withAfterAnnotation(kind: ScheduleKind, opened: Opened, settings
   return { state: 'invalid', findings: [invalidName(text), ...findings], timing };
 }
 
-/** Whether an opened schedule has an `after` without effect, as a Plan or a CronJob that Kubernetes runs does. */
+/**
+ * Whether `withAfterAnnotation` has warned that the annotation has no effect, as on a Plan or a CronJob that Kubernetes
+ * runs. Pass a schedule as it was opened: a tick later adds findings about broken links, which have the same path.
+ */
 export function ignoresAfter({ findings }: Schedule): boolean {
   return findings.some((finding) => finding.code === 'InvalidField' && finding.path.join() === path.join());
 }
