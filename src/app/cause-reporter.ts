@@ -10,6 +10,7 @@ export type CauseReporter = (cause: string, warning: string) => void;
 export function causeReporter({ announce }: Ports): CauseReporter {
   const reported = new Set<string>();
   return (cause, warning) => {
+    // The key has no pod names or counts, so a retry with the same problem is no new cause.
     const key = normalizedCause(cause);
     if (reported.has(key)) return;
     reported.add(key);

@@ -19,11 +19,14 @@ const BUILD_DIRECTORY: string = join(
 export const BUILT_CHART: string = join(BUILD_DIRECTORY, 'chart');
 
 /**
- * Each part is sent in one request, in base64, which is a third larger. An nginx proxy rejects more than 1 MiB by
- * default.
+ * The archive is split into parts, one for each ConfigMap. A part is sent in one request, in base64, which is a third
+ * larger. An nginx proxy in front of the API server rejects more than 1 MiB by default.
  */
 const PART_BYTES = 600_000;
-/** Higher levels take seconds, and save a twentieth. Every tick unpacks the archive, which takes twice as long with Brotli. */
+/**
+ * Higher levels take seconds, and save only 5%. The format is zstd because every tick unpacks the archive, which takes
+ * twice as long with Brotli.
+ */
 const ZSTD_LEVEL = 15;
 
 export interface ProgramArchive {
@@ -39,6 +42,7 @@ export function checksumOf(parts: readonly string[]): string {
 
 export function packProgram(directory: string = BUILD_DIRECTORY): ProgramArchive {
   const libraries = readdirSync(join(directory, 'lib')).map((name) => `lib/${name}`);
+  // The entry point, the main bundle that it loads, and the files in lib/.
   const paths = ['minutehand.mjs', 'program.cjs', ...libraries.sort()];
   const files = paths.map((path) => ({ path, bytes: readFileSync(join(directory, path)) }));
   const index = JSON.stringify(files.map(({ path, bytes }) => [path, bytes.length]));

@@ -13,7 +13,7 @@ export interface ExportDirectory {
   /** As the user has written it. */
   readonly name: string;
   readonly path: string;
-  /** The texts of the generated files, the values and the kustomization, as far as they exist. */
+  /** The texts of the generated files, the values and the kustomization, by file name, as far as they exist. */
   readonly texts: ReadonlyMap<string, string>;
 }
 
@@ -55,8 +55,8 @@ function hasGeneratedFile({ texts }: ExportDirectory): boolean {
 }
 
 /**
- * Rejects a file that has a generated file's name but not its header. An empty one in an export may be replaced,
- * because nothing is lost.
+ * Rejects a file that has a generated file's name but not its header. An empty file is accepted if another file has the
+ * header: the directory is then an export, and replacing the empty file loses nothing.
  */
 function assertOwnsGeneratedFiles(directory: ExportDirectory, entries: readonly FlatEntry[]): void {
   for (const entry of entries.filter(({ name }) => GENERATED_FILES.includes(name))) {
@@ -75,6 +75,7 @@ function assertOwnsGeneratedFiles(directory: ExportDirectory, entries: readonly 
 function assertHasNoOtherManifests(directory: ExportDirectory, entries: readonly FlatEntry[]): void {
   const other = entries.find((entry) => {
     const { name } = entry;
+    // Hidden entries such as .git are accepted, and so are values that the user has written before the first export.
     if (name.startsWith('.') || name === VALUES_FILE) return false;
     return entry.isDirectory || /\.(ya?ml|json)$/.test(name) || KUSTOMIZATION_NAMES.includes(name);
   });

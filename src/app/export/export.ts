@@ -9,7 +9,7 @@ import { readManifest } from '#app/install/manifest.ts';
 import { assertSummaryScheduleIsValid, checkedSummary, programArguments } from '#app/install/prepare.ts';
 import { type ReleaseSummary, summarize } from '#app/install/summary.ts';
 import type { Ports } from '#app/ports.ts';
-import { MinutehandError, rejected, type UseCaseResult } from '#app/result.ts';
+import { invalidOptions, MinutehandError, rejected, type UseCaseResult } from '#app/result.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
 import { VERSION } from '#app/version.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
@@ -30,14 +30,14 @@ import {
   assertHasNoSecret,
   assertHasNoVariable,
   assumedApis,
-  type FirstFlags,
+  type FirstExportFlags,
   readValues,
   valuesText,
 } from './values.ts';
 
 type ExportPorts = Ports & Pick<SinkPorts, 'env'> & YamlWriter;
 
-export interface ExportOptions extends FirstFlags {
+export interface ExportOptions extends FirstExportFlags {
   readonly directory: string;
   readonly isDryRun: boolean;
 }
@@ -61,6 +61,7 @@ export interface ExportDocument extends EarlierExport {
 /** Reads the export that the directory already has. It throws if a newer Minutehand has written it. */
 async function readEarlierExport(ports: Ports, { name, texts }: ExportDirectory): Promise<EarlierExport> {
   const manifest = await readManifest(ports, texts.get(MAIN_FILE) ?? '');
+  // The chart writes its version into a label of the ConfigMap with the ticks' configuration.
   const labels = manifest.ticks?.configMap.object.metadata.labels;
   const earlierVersion = labels?.['app.kubernetes.io/version'] ?? null;
   const isExportNewer =
@@ -72,6 +73,7 @@ async function readEarlierExport(ports: Ports, { name, texts }: ExportDirectory)
   return { earlierVersion, earlierSummary: summarize(ports, manifest) ?? null };
 }
 
+/** The mistakes in values.yaml, each with its line and a fix, which Helm's own error lacks. */
 async function locateValueErrors(ports: Ports, { name, texts }: ExportDirectory): Promise<readonly string[]> {
   const text = texts.get(VALUES_FILE);
   if (text === undefined) return [];
@@ -100,6 +102,7 @@ async function renderChart(
     // Flux and kubectl would start the pods of the hooks at once.
     '--no-hooks',
     `--values=${hasFile ? VALUES_FILE : '-'}`,
+    // Marks the installation as an export, so that later commands give advice that fits one.
     '--set=program.exported=true',
     ...programArguments(program),
     ...assumedApis(values).map((api) => `--api-versions=${api}`),
@@ -108,18 +111,15 @@ async function renderChart(
   if (ports.isStopped()) throw new MinutehandError('Stopped');
   if (rendering.ok) return rendering.output;
   const errors = await locateValueErrors(ports, directory);
-  if (errors.length > 0)
-    throw new MinutehandError(
-      'InvalidOptions',
-      'nothing was changed: the chart rejects the values',
-      [],
-      errors,
-    );
+  if (errors.length > 0) throw invalidOptions('nothing was changed: the chart rejects the values', errors);
   const place = hasFile ? `: ${shownPath(directory.name, VALUES_FILE)}` : '';
   throw helmError('InvalidOptions', `nothing was changed${place}`, rendering.problem);
 }
 
-/** The values and the kustomization are written once, and then belong to the user. */
+/**
+ * The generated files that have changed. The values and the kustomization are added only if they are missing, because
+ * after that they belong to the user.
+ */
 function filesToWrite(
   writer: YamlWriter,
   directory: ExportDirectory,
@@ -161,7 +161,8 @@ export async function exportManifests(
   assertSummaryScheduleIsValid(summary);
   assertHasNoVariable(summary, valuesFile);
 
-  const generated = generatedFiles(ports, rendered, summary.storedProgram ? program : undefined);
+  const programToStore = summary.storedProgram ? program : undefined;
+  const generated = generatedFiles(ports, rendered, programToStore);
   const files = filesToWrite(ports, directory, generated, values);
   if (!options.isDryRun && files.size > 0) writeFiles(directory, files);
   const document: ExportDocument = {

@@ -1,4 +1,7 @@
-/** Divides the rendered chart and the program into the generated files of an export. */
+/**
+ * Divides the rendered chart and the program into the generated files of `install --export`. The program is
+ * Minutehand's own code, split into parts that each fill one ConfigMap.
+ */
 
 import { RELEASE } from '#app/install/helm.ts';
 import { programParts } from '#app/install/stored-program.ts';
@@ -50,9 +53,9 @@ export function kustomizationText({ toYaml }: YamlWriter): string {
 
 /**
  * Tells Flux to create the CRD only if it is missing, because an export cannot see whether another operator has
- * installed it. The CRD of the strategies is always applied.
+ * installed it. The CRD of the strategies is Minutehand's own, so Flux must always apply it.
  */
-function yieldingToOperator(crd: KubeObject): KubeObject {
+function createdOnlyIfMissing(crd: KubeObject): KubeObject {
   if (textAt(crd.spec, 'group') === JOB_BACKUP_STRATEGY.group) return crd;
   const annotations = { ...crd.metadata.annotations, 'kustomize.toolkit.fluxcd.io/ssa': 'IfNotPresent' };
   return { ...crd, metadata: { ...crd.metadata, annotations } };
@@ -72,7 +75,7 @@ function toYamlDocuments({ toYaml }: YamlWriter, objects: readonly KubeObject[])
 }
 
 function keptText(writer: YamlWriter, documents: string): string {
-  const crds = parseFile('the chart', documents).objects.map(({ object }) => yieldingToOperator(object));
+  const crds = parseFile('the chart', documents).objects.map(({ object }) => createdOnlyIfMissing(object));
   crds.sort((a, b) => compareText(a.metadata.name, b.metadata.name));
   return KEPT_WARNING + toYamlDocuments(writer, [NAMESPACE, ...crds]);
 }

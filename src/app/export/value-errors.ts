@@ -38,6 +38,7 @@ function hasType(value: Json, type: string): boolean {
 }
 
 function wrongType(value: Json, schema: Json, path: FieldPath): Mistake | undefined {
+  // A schema's `type` is one name, or a list of names.
   const types = [memberAt(schema, 'type') ?? []].flat().map(String);
   if (types.length === 0 || types.some((type) => hasType(value, type))) return undefined;
   const wanted = types.flatMap((type) => TYPE_NAMES[type] ?? []).join(' or ');
@@ -76,15 +77,18 @@ function mistakesIn(value: Json, schema: Json, path: FieldPath): readonly Mistak
   const own = wrongType(value, schema, path) ?? unknownChoice(value, schema, path);
   if (own !== undefined) return [own];
   if (isObject(value)) return mistakesOfMembers(value, schema, path);
-  const rule = objectAt(schema, 'items');
-  return Array.isArray(value) ? value.flatMap((item, index) => mistakesIn(item, rule, [...path, index])) : [];
+  if (!Array.isArray(value)) return [];
+  const itemSchema = objectAt(schema, 'items');
+  return value.flatMap((item, index) => mistakesIn(item, itemSchema, [...path, index]));
 }
 
 /**
- * One line for each mistake. A diagnostic would print the line of the file, which can have a secret URL.
+ * Returns one line of text for each mistake. They are not `Diagnostic`s, because those are printed with the file's own
+ * line, which can have a secret URL.
  * @param schema the content of the chart's values.schema.json
  */
 export function valueErrors(file: string, text: string, schema: Json): readonly string[] {
+  // Helm reads scalars by kubectl's rules, in which "no" and "off" are false.
   const [document] = parseDocuments(file, text, 'kubectl');
   if (document?.value === undefined) return [];
   const mistakes = mistakesIn(document.value, schema, []);

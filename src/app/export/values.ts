@@ -18,8 +18,9 @@ import { type ExportDirectory, nothingChangedError, shownPath, VALUES_FILE } fro
 import type { YamlWriter } from './files.ts';
 
 /** The flags from which the first export creates values.yaml. Later exports read that file. */
-export type FirstFlags = Pick<ValueFlags, 'bucket' | 'jobsIn'>;
+export type FirstExportFlags = Pick<ValueFlags, 'bucket' | 'jobsIn'>;
 
+/** An export takes neither `--set` nor `--values`. */
 const NOTHING_GIVEN: GivenValues = { args: [], removals: [], hasKey: () => false };
 const COZYSTACK_API = 'strategy.backups.cozystack.io/v1alpha1';
 
@@ -29,7 +30,7 @@ export function valuesText({ toYaml }: YamlWriter, values: JsonObject): string {
   return `${header}\n${toYaml(values)}`;
 }
 
-function withFlags(values: JsonObject, { bucket, jobsIn = [] }: Partial<FirstFlags>): JsonObject {
+function withFlags(values: JsonObject, { bucket, jobsIn = [] }: Partial<FirstExportFlags>): JsonObject {
   return nextValues(values, { bucket, jobsIn, slackUrl: undefined, given: NOTHING_GIVEN });
 }
 
@@ -37,11 +38,12 @@ function withFlags(values: JsonObject, { bucket, jobsIn = [] }: Partial<FirstFla
  * Whether the flags disagree with the values. Flags that agree are accepted, so that a script can repeat its first
  * command.
  */
-function wouldChange(values: JsonObject, flags: Partial<FirstFlags>): boolean {
+function wouldChange(values: JsonObject, flags: Partial<FirstExportFlags>): boolean {
+  // Even without flags, `nextValues` changes the values of a trial. That change must not count.
   return !sameValue(withFlags(values, flags), withFlags(values, {}));
 }
 
-function createValues({ bucket, jobsIn }: FirstFlags): JsonObject {
+function createValues({ bucket, jobsIn }: FirstExportFlags): JsonObject {
   if (bucket !== undefined && jobsIn.length === 0)
     throw invalidOptions('--bucket needs the namespace of your databases; add --jobs-in NAMESPACE');
   // An export cannot see the cluster.
@@ -56,12 +58,12 @@ function parseValues(file: string, text: string): JsonObject {
     throw nothingChangedError(
       `${file}:${error.place?.line ?? 1}: ${withoutUrlPaths(error.what)}; correct the file`,
     );
-  // Like Helm, this reads "no" and "off" as false.
+  // Helm reads scalars by kubectl's rules, in which "no" and "off" are false.
   const [document] = parseDocuments(file, text, 'kubectl');
   return asObject(document?.value);
 }
 
-export function readValues({ name, texts }: ExportDirectory, flags: FirstFlags): JsonObject {
+export function readValues({ name, texts }: ExportDirectory, flags: FirstExportFlags): JsonObject {
   const file = shownPath(name, VALUES_FILE);
   const text = texts.get(VALUES_FILE);
   if (text === undefined) return createValues(flags);
@@ -70,7 +72,8 @@ export function readValues({ name, texts }: ExportDirectory, flags: FirstFlags):
     throw nothingChangedError(
       `--bucket only creates ${file}; set backups.bucket there, and repeat the command without flags`,
     );
-  // With an empty list, --jobs-in would change nothing, but would seem to limit the export to its namespace.
+  // An empty `workloadNamespaces` permits Jobs everywhere, and `--jobs-in shop` can leave it empty. `wouldChange` then
+  // accepts the flag, and the user would believe that Jobs are limited to `shop`. So the name must be in the list.
   const permitted = scalarTextsAt(values, 'workloadNamespaces');
   const isListed = flags.jobsIn.every((namespace) => permitted.includes(namespace));
   if (!isListed || wouldChange(values, { jobsIn: flags.jobsIn }))
@@ -89,7 +92,10 @@ export function assumedApis(values: JsonObject): readonly string[] {
   return fieldAt(values, 'crds', 'backupClass') === false ? [...listed, COZYSTACK_API] : listed;
 }
 
-/** The chart names each Secret after the group of its value, as in minutehand-heartbeat. */
+/**
+ * Rejects values that make the chart render a Secret. Its name shows which value did: `heartbeat.url` gives the
+ * Secret minutehand-heartbeat.
+ */
 export function assertHasNoSecret({ objects }: Manifest, file: string): void {
   const secret = objects.find(({ kind }) => kind === 'Secret');
   if (secret === undefined) return;

@@ -21,17 +21,19 @@ import { readRejection } from './rejected-tick.ts';
 const POLL_MS = 2000;
 
 export interface AwaitedTick {
-  /** `pending`: no tick has ended in time. */
+  /** `pending`: the tick has not ended, or none has started. */
   readonly result: 'succeeded' | 'failed' | 'pending';
-  /** Null if none has started. */
+  /** The name of the tick's Job. Null if none has started. */
   readonly job: string | null;
+  /** Why the tick has failed or is stuck, if that is known. */
   readonly cause: string | null;
 }
 
 /** Lists the Jobs of the ticks, oldest first. Undefined if they cannot be read, as while the API server restarts. */
 async function listTicks(store: OpenedStore): Promise<readonly KubeObject[] | undefined> {
   const listing = await store.listLabelled({ type: JOB, namespace: RELEASE, labels: {} });
-  if (listing.state !== 'read' || listing.incomplete?.size) return undefined;
+  const isFullyRead = listing.state === 'read' && !listing.incomplete?.size;
+  if (!isFullyRead) return undefined;
   return objectsIn(listing).filter((job) => controllerOf(job)?.name === RELEASE);
 }
 
@@ -59,7 +61,7 @@ function isPermanentFailure({ status }: KubeObject): boolean {
 /** One tick as a poll has seen it. */
 interface Tick extends AwaitedTick {
   readonly isPermanentFailure: boolean;
-  /** A rejection from before the wait, which the change may have fixed. */
+  /** The cause is a rejection from before the wait. It gets no warning, because the change may have fixed it. */
   readonly isOldRejection?: boolean;
 }
 
@@ -89,6 +91,7 @@ async function readBaseline(store: OpenedStore): Promise<Baseline | undefined> {
   return { jobNames, rejection: await readRejection(store, jobs) };
 }
 
+/** Stands for a tick whose Job the cluster has rejected, as a quota or a policy can. */
 function rejectedTick(rejection: KubeObject, baseline: Baseline): Tick {
   const cause = `the cluster has rejected the tick's Job: ${eventText(rejection)}`;
   // A repeated rejection updates the same event, which changes its resourceVersion.
@@ -131,17 +134,18 @@ export async function awaitTick(store: OpenedStore, ports: Ports, seconds: numbe
   const end = performance.now() + seconds * 1000;
   const report = causeReporter(ports);
   let baseline: Baseline | undefined;
-  let latest: Tick | undefined;
+  // The tick to report if the wait ends now. A poll that finds none keeps the one of the poll before.
+  let tick: Tick | undefined;
   while (performance.now() < end && !ports.isStopped()) {
     if (baseline === undefined) {
       baseline = await readBaseline(store);
-      if (baseline?.rejection) latest = rejectedTick(baseline.rejection, baseline);
+      if (baseline?.rejection) tick = rejectedTick(baseline.rejection, baseline);
     } else {
-      latest = mostRelevant(await readTicksSince(store, baseline)) ?? latest;
+      tick = mostRelevant(await readTicksSince(store, baseline)) ?? tick;
     }
-    if (latest?.result === 'succeeded' || latest?.isPermanentFailure) break;
-    if (latest) reportCause(report, latest);
+    if (tick?.result === 'succeeded' || tick?.isPermanentFailure) break;
+    if (tick) reportCause(report, tick);
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
-  return { result: latest?.result ?? 'pending', job: latest?.job ?? null, cause: latest?.cause ?? null };
+  return { result: tick?.result ?? 'pending', job: tick?.job ?? null, cause: tick?.cause ?? null };
 }

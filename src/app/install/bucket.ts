@@ -18,12 +18,14 @@ const PARENT_DIRECTORY = /(^|[:/])\.\.(\/|$)/;
  * the former, and Backblaze B2 permits the latter.
  */
 export function readBucket(text: string): string {
+  // Such as local:/tmp. The backup pods reject rclone's back ends that use local files or wrap another back end.
   if (REJECTED_TYPE.test(text))
     throw new Error(
       'names no remote storage: use a type such as s3, azureblob or sftp; for a volume, set the value backups.claim',
     );
   if (PARENT_DIRECTORY.test(text)) throw new Error("has '..' in its path: write the path without it");
   if (S3_URL.test(text)) return text.slice('s3://'.length).replace(/\/+$/, '');
+  // The syntax is BUCKET/PREFIX or TYPE:PATH. It also matches an empty text, which `readText` rejects.
   if (BUCKET_SYNTAX.test(text) && !NAME_WITH_SPACE.test(text)) return readText(text);
   throw new Error(
     'is not a bucket: write BUCKET/PREFIX or s3://BUCKET/PREFIX, without an endpoint or a login, which belong in the Secret backup-s3; for another back end of rclone, write TYPE:PATH, such as gcs:backups, and for a named store TYPE-NAME:PATH, such as s3-offsite:backups',

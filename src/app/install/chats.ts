@@ -13,7 +13,7 @@ import { SECRET } from '#kubernetes/api/resources.ts';
 import type { Manifest } from './manifest.ts';
 
 export interface ChatChanges {
-  /** The chats with a new name, type, URL or source of the URL. Filters and waits do not count. */
+  /** The chats with a new name, type, URL or source of the URL. Other settings, such as `alertAfter`, do not count. */
   readonly changed: readonly SinkSettings[];
   /** The release had no chat, and now has one. */
   readonly addsFirst: boolean;
@@ -30,6 +30,7 @@ interface Chat {
  * content. For the user's Secret, the manifest has only the name and the key.
  */
 function urlIdentityOf(sink: SinkSettings, { objects, ticks }: Manifest): Json {
+  // The name and key of the Secret from which the ticks' pod gets the URL.
   const source = urlSecret(sink, ticks?.cronJob);
   // Without a Secret, only the reference can be compared: the file's path, the `env` entry, or the variable's name.
   if (source === undefined) return sink.urlFile ?? urlVariable(sink, ticks?.cronJob) ?? sink.urlEnv ?? null;
@@ -37,6 +38,7 @@ function urlIdentityOf(sink: SinkSettings, { objects, ticks }: Manifest): Json {
   return { ...source, content: textAt(secret?.['data'] as Json, source.key) ?? null };
 }
 
+/** Empty without a manifest, or if it has no valid configuration for the ticks. */
 function chatsOf(manifest: Manifest | undefined): readonly Chat[] {
   const installation = manifest?.ticks?.installation;
   if (manifest === undefined || installation?.state !== 'found') return [];

@@ -17,7 +17,7 @@ import { isChanging, type Revision, readRevisions } from './release.ts';
 import { deleteUnusedPrograms, storeProgram } from './stored-program.ts';
 import { undoAdvice } from './way-back.ts';
 
-const CONTINUE = 'to continue, repeat the command';
+const REPEAT_ADVICE = 'to continue, repeat the command';
 /** Helm 4's error for a field that another manager has changed, such as `suspend` after a kubectl patch. */
 const FIELD_CONFLICT = /\bconflicts? with "/;
 
@@ -40,7 +40,8 @@ export interface Deployment {
  */
 async function cleanUp({ ports, store, helm }: InstallSession, { program }: NextRevision): Promise<void> {
   try {
-    // Their owner is the release's ConfigMap, which Helm has only just created in a first installation.
+    // Storing the program again sets the owner. That is the release's ConfigMap, which in a first installation did not
+    // exist before Helm ran.
     if (program) await storeProgram(store, program);
     await deleteUnusedPrograms(store, helm);
   } catch (error) {
@@ -53,32 +54,33 @@ function interruptionBeforeChange({ earlier }: InstallSession): MinutehandError 
   const left = earlier
     ? 'the release is unchanged'
     : `there is no release, but the namespace ${RELEASE} and CRDs may remain`;
-  return new MinutehandError('Rejected', `the command was interrupted: ${left}`, [], [CONTINUE]);
+  return new MinutehandError('Rejected', `the command was interrupted: ${left}`, [], [REPEAT_ADVICE]);
 }
 
 /** The next step for the user after Helm has failed in the middle of a revision. */
 function fixOf({ ports }: InstallSession, problem: string, latest: Revision): string {
   if (isChanging(latest)) return 'to continue, undo the change, and then repeat the command';
-  if (ports.isStopped()) return CONTINUE;
+  if (ports.isStopped()) return REPEAT_ADVICE;
   if (!FIELD_CONFLICT.test(problem)) return 'fix: correct that, and repeat the command';
   return 'fix: to overwrite the changes of others, such as a pause of the ticks, repeat the command with --force-conflicts';
 }
 
 /**
- * Builds the error for a failed upgrade. If Helm has recorded a revision after `previous`, objects may have changed,
- * so the error says how to undo that.
+ * Builds the error for a failed upgrade. If Helm has recorded a new revision, objects may have changed, so the error
+ * says how to undo that.
+ * @param latestBefore the newest revision before Helm ran
  */
 async function failureOf(
   session: InstallSession,
   problem: string,
-  previous: Revision | undefined,
+  latestBefore: Revision | undefined,
 ): Promise<MinutehandError> {
   const isStopped = session.ports.isStopped();
   const summary = `Helm ${isStopped ? 'was interrupted' : 'failed'}, and may have changed some objects`;
   const revisions = await readRevisions(session.helm).catch(() => undefined);
-  if (revisions === undefined) return helmError('Rejected', summary, problem, [CONTINUE]);
+  if (revisions === undefined) return helmError('Rejected', summary, problem, [REPEAT_ADVICE]);
   const latest = revisions.at(-1);
-  const hasNewRevision = latest !== undefined && latest.number !== previous?.number;
+  const hasNewRevision = latest !== undefined && latest.number !== latestBefore?.number;
   if (!hasNewRevision)
     return isStopped
       ? interruptionBeforeChange(session)
@@ -87,7 +89,7 @@ async function failureOf(
   return helmError('Rejected', summary, problem, [fixOf(session, problem, latest), ...undo]);
 }
 
-/** A signal that arrives as Helm ends adds a line of text to its JSON. */
+/** Parses Helm's JSON output. If Ctrl-C arrives just as Helm ends, the output also has a line of text. */
 function deploymentOf(output: string): Deployment {
   const json = output.replace(/^Release \S+ has been cancelled\.$/m, '');
   const release = JSON.parse(json) as Json;
@@ -100,9 +102,10 @@ export async function deploy(
   { forcesConflicts, onFirstWrite }: DeployOptions,
 ): Promise<Deployment> {
   const { ports, store, helm } = session;
-  const previous = (await readRevisions(helm)).at(-1);
+  const latestBefore = (await readRevisions(helm)).at(-1);
   const flags = [
     '--install',
+    // `next.values` already has the earlier values that stay, so Helm must not bring back the removed ones.
     '--reset-values',
     '--output=json',
     ...(forcesConflicts ? await conflictArguments(helm) : []),
@@ -115,6 +118,6 @@ export async function deploy(
   const result = ports.isStopped() ? undefined : await helm.attempt(upgrade, next.values);
   await cleanUp(session, next);
   if (result === undefined) throw interruptionBeforeChange(session);
-  if (!result.ok) throw await failureOf(session, result.problem, previous);
+  if (!result.ok) throw await failureOf(session, result.problem, latestBefore);
   return deploymentOf(result.output);
 }

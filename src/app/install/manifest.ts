@@ -26,6 +26,7 @@ export interface Manifest {
 export async function readManifest(ports: Ports, text: string): Promise<Manifest> {
   const documents = text.split(/^(?=---$)/m).filter((one) => !UNREAD_KIND.test(one));
   const sources = parseFile('the chart', documents.join('')).objects;
+  // Each candidate is a ConfigMap that configures ticks. The release's own is minutehand/minutehand.
   const candidates = await candidatesAmong(ports, sources);
   return {
     objects: sources.map(({ object }) => object),
@@ -53,6 +54,7 @@ export function hasStoredProgram({ ticks }: Manifest): boolean {
   return itemsAt(tickContainer(ticks?.cronJob), 'command').length > 0;
 }
 
+/** The cron expression of the CronJob that sends the weekly summary. Undefined if the release has none. */
 export function summaryScheduleOf({ objects }: Manifest): string | undefined {
   return textAt(objects.find(sendsSummary)?.spec, 'schedule');
 }
@@ -63,12 +65,17 @@ export function workloadNamespacesOf({ ticks }: Manifest): readonly string[] {
   return text.split(' ').filter(Boolean);
 }
 
-/** The namespaces that must exist before Helm applies the manifest: those that it lists, and those of its objects. */
+/**
+ * The namespaces that must exist before Helm applies the manifest: those in `workloadNamespaces` and
+ * `config.namespaces`, and those of its objects.
+ */
 export function requiredNamespacesOf(manifest: Manifest): readonly string[] {
   const { objects, ticks } = manifest;
   const permitted = workloadNamespacesOf(manifest);
+  const watched = ticks?.coverage.namespaces ?? [];
   const ofObjects = objects.map(({ metadata }) => metadata.namespace ?? '');
-  const all = new Set([...permitted, ...(ticks?.coverage.namespaces ?? []), ...ofObjects]);
+  const all = new Set([...permitted, ...watched, ...ofObjects]);
+  // Cluster-scoped objects have no namespace.
   all.delete('');
   return [...all];
 }
@@ -95,7 +102,7 @@ export function namespacesGranting(
   return [...new Set(bindings.flatMap(({ metadata }) => metadata.namespace ?? []))];
 }
 
-/** The buckets and claims of the release's BackupClasses. */
+/** Where the release's BackupClasses store backups: in buckets, or on PersistentVolumeClaims. */
 export function destinationsOf({ objects }: Manifest): readonly string[] {
   const classes = objects.filter(({ kind }) => kind === 'BackupClass');
   const destinations = classes.flatMap(({ spec }) => {

@@ -19,8 +19,9 @@ import type { ValueFlags } from './values.ts';
 /** Helm's `--set` would read a namespace such as 2027 or true as a number or a boolean, and not as a name. */
 const NUMBER_OR_KEYWORD = /^(\d+|true|false|null)$/;
 
-interface Host {
+interface ClusterAccess {
   readonly store: OpenedStore;
+  /** The user's `--kubeconfig` and `--context`, to repeat in suggested commands. */
   readonly cluster: ClusterChoice;
 }
 
@@ -62,13 +63,14 @@ export function creationCommands(
 }
 
 export async function assertNamespacesExist(
-  { store, cluster }: Host,
+  { store, cluster }: ClusterAccess,
   names: readonly string[],
 ): Promise<void> {
   const [missing] = await findMissingNamespaces(store, names);
   if (missing === undefined) return;
   const subject = `nothing was changed: the namespace ${missing.name}`;
   if (missing.isTerminating) throw invalidOptions(`${subject} is being deleted; wait until it is gone`);
+  // The list only serves to suggest a similar name, so it may fail, and it needs no managedFields (`records`).
   const others = objectsIn(await store.list(NAMESPACE, { optional: true, records: 'none' }));
   const nearest = nearestName(
     missing.name,
@@ -126,27 +128,29 @@ function dropWarning(cluster: ClusterChoice, deleted: MissingNamespace): Notice 
 }
 
 /**
- * Drops the deleted namespaces from the stored `workloadNamespaces`. It never empties a list, because an empty one
+ * Drops the deleted namespaces from the release's `workloadNamespaces`. It never empties a list, because an empty one
  * means all namespaces. `assertNamespacesExist` checks the names that come from `--jobs-in`, `--set` or `--values`.
  */
 export async function dropDeletedNamespaces(
-  { store, cluster }: Host,
+  { store, cluster }: ClusterAccess,
   values: JsonObject,
   flags: ValueFlags,
 ): Promise<{ readonly values: JsonObject; readonly warnings: readonly Notice[] }> {
   /** Divides the list at `key` into the deleted and the remaining namespaces. It throws if all were deleted. */
-  async function splitStoredList(key: string) {
+  async function splitList(key: string) {
     const isReplacedByUser = flags.given.hasKey(key);
     const names = isReplacedByUser ? [] : scalarTextsAt(values, ...key.split('.'));
-    const stored = names.filter((name) => name !== RELEASE && !flags.jobsIn.includes(name));
-    const deleted = await findMissingNamespaces(store, stored);
+    // The release's own namespace always stays. A missing one from `--jobs-in` may be a typo, so it stays too, for
+    // `assertNamespacesExist` to reject.
+    const droppable = names.filter((name) => name !== RELEASE && !flags.jobsIn.includes(name));
+    const deleted = await findMissingNamespaces(store, droppable);
     const remaining = without(names, deleted);
     if (deleted.length > 0 && remaining.length === 0) throw emptyListError(cluster, key, deleted);
     return { deleted, remaining };
   }
 
-  const permitted = await splitStoredList('workloadNamespaces');
-  const watched = await splitStoredList('config.namespaces');
+  const permitted = await splitList('workloadNamespaces');
+  const watched = await splitList('config.namespaces');
   if (watched.deleted.length > 0) throw watchedListError(cluster, watched.remaining, watched.deleted, flags);
   if (permitted.deleted.length === 0) return { values, warnings: [] };
   return {

@@ -36,8 +36,9 @@ export interface InstallSession {
   readonly ports: Ports;
   readonly store: OpenedStore;
   readonly helm: Helm;
+  /** The user's `--kubeconfig` and `--context`, to repeat in suggested commands. */
   readonly cluster: ClusterChoice;
-  /** The installed release. Undefined for a first installation. */
+  /** The release as it was when the command started. Undefined for a first installation. */
   readonly earlier: Release | undefined;
 }
 
@@ -80,7 +81,7 @@ function tickProblems({ ticks }: Manifest): readonly string[] {
   return [...configErrors, ...templateErrors].map(({ what }) => what);
 }
 
-/** The general reason why the manifest has no usable installation, if there is one. */
+/** Why the ticks' configuration is unusable although it has no error, as when it depends on an unknown variable. */
 function installationProblems({ ticks }: Manifest): readonly string[] {
   const installation = ticks?.installation;
   return installation && 'problem' in installation ? [installation.problem] : [];
@@ -121,6 +122,7 @@ function assertBucketHasNamespace({ bucket }: ValueFlags, next: NextRevision): v
 
 /** Helm applies `--set` last, so `--jobs-in shop --set 'workloadNamespaces={ledger}'` would lose `shop`. */
 function assertJobsInIsPermitted({ jobsIn }: ValueFlags, { runsPodsIn }: ReleaseSummary): void {
+  // Null means that the user writes the roles, so the manifest does not show where Jobs may run.
   if (runsPodsIn === null || runsPodsIn === 'all') return;
   const lost = jobsIn.find((name) => !runsPodsIn.includes(name));
   if (lost !== undefined)

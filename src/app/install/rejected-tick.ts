@@ -16,20 +16,22 @@ import { RELEASE } from './helm.ts';
 /**
  * Returns the event of the latest rejection, unless it is outdated. A rejection at 10:00 is outdated if a Job was
  * created at 10:01, or if the CronJob itself was created again.
+ * @param jobs the existing Jobs of the ticks
  */
 export async function readRejection(
   store: OpenedStore,
   jobs: readonly KubeObject[],
 ): Promise<KubeObject | undefined> {
   const events = objectsIn(await listWarnings({ store }, RELEASE));
+  // The latest comes first.
   const warnings = warningsAbout(events, (name, kind) => kind === CRON_JOB.kind && name === RELEASE);
   const rejection = warnings.find(({ reason }) => reason === 'FailedCreate');
   if (rejection === undefined) return undefined;
   const cronJob = await store.get(CRON_JOB, keyIn(CRON_JOB, RELEASE, RELEASE));
-  const created = cronJob.state === 'found' ? [cronJob.object, ...jobs] : jobs;
+  const existing = cronJob.state === 'found' ? [cronJob.object, ...jobs] : jobs;
   const rejectedAt = eventTime(rejection);
   if (rejectedAt === undefined) return rejection;
-  const creationTimes = created.flatMap((one) => createdAt(one) ?? []);
+  const creationTimes = existing.flatMap((one) => createdAt(one) ?? []);
   const isOutdated = creationTimes.some((time) => time > rejectedAt);
   return isOutdated ? undefined : rejection;
 }

@@ -20,7 +20,9 @@ const NEVER_DEPLOYED = /^(\w+ "[^"]*" failed|Preparing upgrade|Initial install u
 
 export interface Revision {
   readonly number: number;
+  /** Helm's status, such as deployed, superseded, failed or pending-upgrade. */
   readonly status: string;
+  /** Minutehand's version. */
   readonly version: string;
   readonly description: string;
 }
@@ -30,8 +32,8 @@ export interface Release extends Revision {
   /** The values that the user has set. */
   readonly values: JsonObject;
   readonly manifest: string;
-  /** The newest revision. It differs from this one after a failed or interrupted change. */
-  readonly latest: Revision;
+  /** The newest revision when the command started. It differs from this one after a failed or interrupted change. */
+  readonly latestAtStart: Revision;
 }
 
 /** Oldest first. Empty without a release. */
@@ -56,6 +58,7 @@ export function readManifestText(helm: Helm, { number }: Revision): Promise<stri
   return helm.read(['get', 'manifest', RELEASE, `--revision=${number}`]);
 }
 
+/** Whether Helm has once deployed the revision with success. It may since have been replaced, or be under removal. */
 export function hasWorked({ status, description }: Revision): boolean {
   return ['deployed', 'superseded', 'uninstalling'].includes(status) && !NEVER_DEPLOYED.test(description);
 }
@@ -75,6 +78,7 @@ export function workingRevision(revisions: readonly Revision[]): Revision | unde
   return deployed ?? revisions.findLast(hasWorked) ?? revisions[0];
 }
 
+/** Throws unless the ticks' ConfigMap belongs to the Helm release minutehand, and no other tool manages that. */
 function assertIsOurs(configMap: KubeObject): void {
   const { labels = {}, annotations = {} } = configMap.metadata;
   if (installerOf(configMap) === 'export')
@@ -92,6 +96,10 @@ function assertIsOurs(configMap: KubeObject): void {
   );
 }
 
+/**
+ * Compares the numbers of the versions, so 0.10.0 is newer than 0.9.0. Unlike in SemVer, a prerelease like 1.0.0-rc.1
+ * would count as newer than 1.0.0. Minutehand has no prereleases.
+ */
 function assertIsNoDowngrade({ version }: Revision): void {
   const isClusterNewer = version.localeCompare(VERSION, 'en', { numeric: true }) > 0;
   if (!isClusterNewer) return;
@@ -113,5 +121,5 @@ export async function readRelease(helm: Helm, store: OpenedStore): Promise<Relea
     readValues(helm, revision),
     readManifestText(helm, revision),
   ]);
-  return { ...revision, values, manifest, latest };
+  return { ...revision, values, manifest, latestAtStart: latest };
 }

@@ -23,7 +23,7 @@ function namePrefix(sha256: string): string {
   return `${RELEASE}-program-${sha256.slice(0, 12)}-`;
 }
 
-/** `result` is undefined if the store does not support the write. */
+/** `result` is undefined if the store lacks `mergePatch`. The cluster's store, which `install` uses, has it. */
 function assertWritten(result: WriteResult | undefined, { metadata }: KubeObject): void {
   if (result === undefined || result.ok) return;
   const problem = `the ConfigMap ${metadata.name} cannot be written: ${result.failure.message}`;
@@ -40,6 +40,7 @@ async function deletePart(store: OpenedStore, part: KubeObject): Promise<void> {
 /** Creates the part, replaces it if its content differs, or else only updates its owner. */
 async function storePart(store: OpenedStore, part: KubeObject): Promise<void> {
   const live = await readIfExists(store, CONFIG_MAP, part.metadata.name);
+  // A part has only `binaryData`, so any `data` is a change by someone else.
   const isIntact = live && live['data'] === undefined && sameValue(live['binaryData'], part['binaryData']);
   if (!isIntact) {
     // An immutable ConfigMap can only be replaced.
@@ -48,6 +49,7 @@ async function storePart(store: OpenedStore, part: KubeObject): Promise<void> {
   }
   const owners = part.metadata.ownerReferences;
   if (sameValue(live.metadata.ownerReferences, owners)) return;
+  // In a merge patch, null removes the owners.
   const patch = { metadata: { ownerReferences: (owners ?? null) as Json } };
   const result = await store.mergePatch?.(CONFIG_MAP, keyOf(live), live.metadata.uid ?? '', patch);
   assertWritten(result, part);
@@ -81,6 +83,7 @@ export async function storeProgram(store: OpenedStore, program: ProgramArchive):
 /** Deletes the parts that no revision in Helm's history names, so every `helm rollback` still finds its program. */
 export async function deleteUnusedPrograms(store: OpenedStore, helm: Helm): Promise<void> {
   const listing = await store.listLabelled({ type: CONFIG_MAP, namespace: RELEASE, labels: PART_LABELS });
+  // Each revision takes its parts out of this list. Reading one runs Helm, so stop as soon as the list is empty.
   let unused = objectsIn(listing);
   for (const revision of (await readRevisions(helm)).toReversed()) {
     if (unused.length === 0) return;

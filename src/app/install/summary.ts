@@ -28,8 +28,9 @@ export interface AlertSummary {
 
 /** What a release does, and what its service account may do. It contains no sink's URL, so it is safe to print. */
 export interface ReleaseSummary {
+  /** The image of the ticks. */
   readonly image: string;
-  /** The program is in ConfigMaps. */
+  /** Minutehand's code is in ConfigMaps. Otherwise it is in `image`, which the user has built. */
   readonly storedProgram: boolean;
   readonly suspended: boolean;
   readonly watches: Namespaces;
@@ -37,14 +38,15 @@ export interface ReleaseSummary {
   readonly schedules: readonly string[];
   /** The other kinds whose schedules can be handed over. */
   readonly handovers: readonly string[];
-  /** Null if the release creates no roles. */
+  /** This and `readsLogsIn` are null if the release creates no roles, because the user writes them. */
   readonly runsPodsIn: Namespaces | null;
   readonly readsLogsIn: Namespaces | null;
-  /** Buckets and claims. */
+  /** The buckets and PersistentVolumeClaims that store backups. Empty if backups are off. */
   readonly backups: readonly string[];
   readonly alerts: readonly AlertSummary[];
-  /** Its cron expression. */
+  /** The cron expression of the weekly summary message. Null if it is off. */
   readonly weeklySummary: string | null;
+  /** The ticks ping an outside monitor, which notices if they stop. */
   readonly heartbeat: boolean;
 }
 
@@ -72,7 +74,8 @@ export function summarize({ kinds }: Registry, manifest: Manifest): ReleaseSumma
   if (installation?.state !== 'found') return undefined;
   const { config, cronJob, suspended, permissions } = installation;
   const managed = kinds.filter(({ id }) => config.modes[id] === 'manage');
-  const accepted = kinds.filter(({ id }) => permissions?.handover.includes(configKeyOf(id)));
+  // `permissions.handover` is the chart's value `handover`, which names kinds as the configuration does: `cronJob`.
+  const acceptingHandover = kinds.filter(({ id }) => permissions?.handover.includes(configKeyOf(id)));
   const sinks = config.notifications?.sinks ?? [];
   const hasRoles = manifest.objects.some(({ kind }) => kind === 'Role');
   return {
@@ -81,7 +84,9 @@ export function summarize({ kinds }: Registry, manifest: Manifest): ReleaseSumma
     suspended,
     watches: config.namespaces ?? 'all',
     schedules: managed.map(({ resource }) => resource.kind),
-    handovers: accepted.filter((kind) => !managed.includes(kind)).map(({ resource }) => resource.kind),
+    handovers: acceptingHandover
+      .filter((kind) => !managed.includes(kind))
+      .map(({ resource }) => resource.kind),
     runsPodsIn: hasRoles ? namespacesGranting(manifest, 'create', ['jobs', 'pods']) : null,
     readsLogsIn: hasRoles ? namespacesGranting(manifest, 'get', ['pods/log']) : null,
     backups: destinationsOf(manifest),

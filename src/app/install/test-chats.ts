@@ -10,12 +10,14 @@ import type { ClusterOptions } from '#app/ports.ts';
 import { type Notice, notice } from '#app/result.ts';
 import { RELEASE } from './helm.ts';
 
+/** The chart gives this name to the sink of `--slack`. */
+const SLACK_SINK = 'default';
 const REPLACE_URL =
   'if the URL is wrong, repeat the command with --slack -, or correct it in your own Secret';
 
 /**
- * The test's Job is a copy of the live CronJob, and not of the rendered one, because `helm template` does not know the
- * cluster's platform.
+ * Sends the message from a Job in the cluster. That Job is a copy of the live CronJob, and not of the rendered one,
+ * because `helm template` does not know the cluster's platform.
  */
 export async function testChats(
   host: TestHost,
@@ -28,8 +30,12 @@ export async function testChats(
 }
 
 /**
- * A failed delivery is an error. A test that the cluster has not admitted is only a warning, because it says nothing
- * about the sinks.
+ * A test can fail at three stages:
+ * 1. No Job could be built, as when the CronJob is missing. `unstarted` is set. `admitted` is still true, because it
+ *    only means that the cluster has rejected nothing. This is an error.
+ * 2. The cluster has rejected the Job or its pod. `admitted` is false. This is only a warning, because it says nothing
+ *    about the sinks.
+ * 3. The Job was accepted, but has not delivered the message. This is an error, and only here can the URL be at fault.
  */
 export function testNotices(
   { admitted, unstarted, sinks }: ClusterTest,
@@ -48,8 +54,8 @@ export function testNotices(
     namespace: RELEASE,
     names,
   });
-  // The chart gives this name to the sink of --slack.
-  const hasSlackFailed = admitted && !unstarted && names.includes('default');
+  const wasJobAccepted = admitted && !unstarted;
+  const hasSlackFailed = wasJobAccepted && names.includes(SLACK_SINK);
   const replacement = hasSlackFailed ? [notice(REPLACE_URL)] : [];
   return [...problems, ...replacement, notice(`to test again, run ${command}`)];
 }

@@ -29,13 +29,14 @@ export interface ValueFlags {
  * A trial is a suspended release without an image or a stored program, whose user runs the ticks on their own machine.
  */
 export function isTrial(values: JsonObject): boolean {
+  // `program.sha256` is set if `install` has stored Minutehand's code in ConfigMaps.
   const hasProgram = textAt(values, 'image', 'repository') || textAt(values, 'program', 'sha256');
   return memberAt(values, 'suspend') === true && !hasProgram;
 }
 
 /**
- * The values that a first installation starts from. It only watches, and leaves the schedules of each operator to that
- * operator.
+ * The values that a first installation starts from. They switch on the health checks, and leave the schedules of Kopiur
+ * and etcd-operator to those operators, although the chart's default is to manage them.
  * @param hasForeignBackupApi a platform such as Cozystack provides the BackupClass CRD, so the chart must neither
  * install that CRD nor run the platform's Plans
  */
@@ -55,7 +56,10 @@ function union(earlier: readonly string[], added: readonly string[]): Json {
   return [...new Set([...earlier, ...added])];
 }
 
-/** Whether the release already creates Jobs: for backups, for a kind that it manages, or for handed-over CronJobs. */
+/**
+ * Whether the release already creates Jobs. It does so for backups, for handed-over CronJobs, and if one of three modes
+ * is `manage`: `cronJob` (runs CronJobs), `jobDriver` (runs backups and restores) or `managedJobs` (runs managed Jobs).
+ */
 function createsJobs(values: JsonObject): boolean {
   const modes = ['cronJob', 'jobDriver', 'managedJobs'].map((key) => textAt(values, 'config', key));
   const hasBackups = Boolean(textAt(values, 'backups', 'bucket') || textAt(values, 'backups', 'claim'));

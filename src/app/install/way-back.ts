@@ -4,6 +4,11 @@
  * - Otherwise it is `helm uninstall`. Handed-over schedules are suspended for their usual controller, so they would
  *   never run again. The advice therefore first hands them back, which ends their handover.
  *
+ * Suppose that revision 3 works, an upgrade to 4 failed yesterday, and this command has just failed with 5:
+ * - `earlier` is 3, the revision that the command builds on, and the target of a rollback.
+ * - `earlier.latestAtStart` is 4, the newest revision when the command started.
+ * - `latest` is 5, the newest revision now, which the advice undoes. Before the command has changed anything, it is 4.
+ *
  * `purpose` is always the opening of the advice, such as "to undo it".
  */
 
@@ -85,6 +90,7 @@ async function rollbackAdvice(
     ...deletionCommands(cluster, await findRollbackObstacles(session, target, latest)),
     rollbackCommand(cluster, target, await conflictArguments(helm)),
   ];
+  // A pause with kubectl is such an edit. The ticks stay paused only if the target's own values suspend them.
   const resumes = memberAt(target.values, 'suspend') === true ? '' : ', so it resumes paused ticks';
   return [
     `${purpose}, run ${commands.join(' && ')}`,
@@ -99,6 +105,7 @@ async function findHandovers(
 ): Promise<readonly Handover[]> {
   const watched = scalarTextsAt(values, 'config', 'namespaces');
   const handovers: Handover[] = [];
+  // Only some kinds support a handover. A list with gaps is an error, because it could hide a handed-over schedule.
   for (const kind of ports.kinds.filter(({ rules }) => rules.handover)) {
     const listing = await store.list(kind.resource, { records: 'none', optional: true });
     if (listing.state === 'unreadable' || hasGaps(listing))
@@ -107,24 +114,6 @@ async function findHandovers(
   }
   const selected = handovers.filter(({ key }) => watched.length === 0 || watched.includes(key.namespace));
   return selected.sort((a, b) => compareKeys(a.key, b.key));
-}
-
-/**
- * The chart has an uninstall hook only with the value `handover`, so the advice first removes that value. That takes an
- * upgrade, which Helm rejects while the release is changing.
- */
-function adviceAfterHandBack(cluster: ClusterChoice, values: JsonObject, latest: Revision): string {
-  const uninstall = uninstallCommand(cluster);
-  if (scalarTextsAt(values, 'handover').length === 0) return `then run ${uninstall}`;
-  if (isChanging(latest)) return 'then repeat the command, which prints the uninstall';
-  const removeHook = commandText(cluster, 'minutehand', [
-    'install',
-    '--set',
-    'handover=null',
-    '--wait',
-    '0s',
-  ]);
-  return `then run ${removeHook} && ${uninstall}`;
 }
 
 /**
@@ -145,6 +134,28 @@ async function uninstallAdvice(
     ...handovers.map(({ key, handBack }) => `${keyText(key)}: ${handBack}`),
     adviceAfterHandBack(cluster, values, latest),
   ];
+}
+
+/**
+ * How to uninstall once the user has handed the schedules back. The hook must be avoided here too, but the advice never
+ * has `--no-hooks` while schedules are handed over: pasted too early, it would silently leave them suspended.
+ *
+ * The chart has the hook only with the value `handover`, so an upgrade first removes that value, and warns that
+ * handed-over schedules stop. Helm rejects upgrades while the release is changing. The user must then repeat `install`,
+ * which finds no more handovers, and advises `--no-hooks`.
+ */
+function adviceAfterHandBack(cluster: ClusterChoice, values: JsonObject, latest: Revision): string {
+  const uninstall = uninstallCommand(cluster);
+  if (scalarTextsAt(values, 'handover').length === 0) return `then run ${uninstall}`;
+  if (isChanging(latest)) return 'then repeat the command, which prints the uninstall';
+  const removeHook = commandText(cluster, 'minutehand', [
+    'install',
+    '--set',
+    'handover=null',
+    '--wait',
+    '0s',
+  ]);
+  return `then run ${removeHook} && ${uninstall}`;
 }
 
 /**
@@ -188,7 +199,7 @@ export async function leftoverWarnings(
   { helm, cluster, earlier }: InstallSession,
   nextManifest: string,
 ): Promise<readonly Notice[]> {
-  if (earlier === undefined || earlier.latest.number === earlier.number) return [];
+  if (earlier === undefined || earlier.latestAtStart.number === earlier.number) return [];
   const failed = (await readRevisions(helm)).filter(({ number }) => number > earlier.number);
   const manifests = await Promise.all(failed.map((one) => readManifestText(helm, one)));
   const leftovers = objectsOnlyIn(manifests, [earlier.manifest, nextManifest]);
@@ -200,7 +211,7 @@ export async function leftoverWarnings(
 
 /** Throws, with advice, if a Helm operation on the release is in progress or was interrupted. */
 export async function assertIsNotChanging(session: InstallSession): Promise<void> {
-  const latest = session.earlier?.latest;
+  const latest = session.earlier?.latestAtStart;
   if (latest === undefined || !isChanging(latest)) return;
   if (latest.status === 'uninstalling') {
     const finish = await uninstallAdviceOrPlain(session, 'to finish it', latest);

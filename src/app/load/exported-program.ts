@@ -1,6 +1,7 @@
 /**
  * Checks that an export, the manifests that `minutehand install --export` writes, still has its program. The program
- * is split into parts: ConfigMaps that the CronJob of the ticks mounts.
+ * is Minutehand's own code, split into parts: ConfigMaps that the CronJob of the ticks mounts. input.ts runs this
+ * check when a command reads manifests.
  */
 
 import type { Diagnostic } from '#core/model/diagnostic.ts';
@@ -11,8 +12,10 @@ import { POD_SPEC } from '#kubernetes/api/tick-cron-job.ts';
 import type { Manifests } from '#source/manifests.ts';
 import { type Candidate, CONFIG_MAP, installerOf } from './installation.ts';
 
+/** The manifests that the command has read. */
 interface Declared {
   readonly objects: Manifests['objects'];
+  /** With `--repo`, the rendered cluster or overlay. */
   readonly target?: Manifests['target'];
 }
 
@@ -45,15 +48,19 @@ async function programProblem(cronJob: KubeObject, declared: Declared): Promise<
   const parts = names.map((name) => findConfigMap(declared, keyOf(cronJob).namespace, name));
   const missing = names.find((_name, index) => parts[index] === undefined);
   if (missing !== undefined) return `the ConfigMap ${missing} is not in the manifests`;
-  const [, checksum = ''] = PART_NAME.exec(names[0] ?? '') ?? [];
+  const [, checksumInName = ''] = PART_NAME.exec(names[0] ?? '') ?? [];
   const texts = parts.flatMap((part) => Object.values(objectAt(part, 'binaryData')).map(String));
+  // Imported here, so that commands without an export need not load the code for hashing and compression.
   const { checksumOf } = await import('#source/program-archive.ts');
-  return checksumOf(texts).startsWith(checksum) ? undefined : 'the content of its ConfigMaps was changed';
+  return checksumOf(texts).startsWith(checksumInName)
+    ? undefined
+    : 'the content of its ConfigMaps was changed';
 }
 
 /**
  * Adds an error to an installation whose program is missing or changed. A capture or a dump of a cluster has no parts,
  * so only objects that were never applied, and so have no uid, are checked.
+ * @param candidate an installation in the manifests: the ConfigMap with the ticks' configuration, and their CronJob
  */
 export async function withProgramErrors(candidate: Candidate, declared: Declared): Promise<Candidate> {
   const { configMap, cronJob } = candidate;
@@ -61,6 +68,7 @@ export async function withProgramErrors(candidate: Candidate, declared: Declared
   if (!isDeclaredExport || !cronJob) return candidate;
   const problem = await programProblem(cronJob, declared);
   if (problem === undefined) return candidate;
+  // The error points at the line that marks the installation as an export.
   const place = configMap.placeOf?.(['data', 'installer']);
   const error: Diagnostic = {
     code: 'InvalidConfig',

@@ -1,6 +1,7 @@
 /**
  * Adapts a command's messages to an installation that `minutehand install` has made. A message that asks for a chart
- * value also gets the command that sets it.
+ * value also gets the command that sets it: "the chart's value health.podLogs" is followed by
+ * "(minutehand install --set health.podLogs=true)". For an export, it gets the steps to change values.yaml.
  */
 
 import { MinutehandError, type Notice } from '#app/result.ts';
@@ -13,6 +14,7 @@ interface Remarks {
   readonly notices: readonly Notice[];
 }
 
+/** Which command has made the installation: `install` or `install --export`. Undefined if neither is known to have. */
 export function installerIn(installation: Installation): Installer | undefined {
   return installation.state === 'found' ? installation.installer : undefined;
 }
@@ -31,6 +33,7 @@ export function withInstallAdvice(remarks: Remarks, installation: Installation):
   };
 }
 
+/** Returns a copy of the error with the advice in its summary, diagnostics and notices. */
 export function errorWithInstallAdvice(error: MinutehandError, installation: Installation): MinutehandError {
   const installer = installerIn(installation);
   if (installer === undefined) return error;

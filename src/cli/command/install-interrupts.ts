@@ -15,7 +15,12 @@ export interface Interrupts {
   readonly startWriting: () => void;
 }
 
-/** Unlike `io.isStopped`, this cancels no reads, which the command needs to build the rollback advice. */
+/**
+ * Before the first write, Ctrl-C ends the process at once. After it, only a second Ctrl-C does.
+ *
+ * `install` uses this in place of `io.isStopped`, whose signal also cancels requests to the cluster. After Ctrl-C, the
+ * command must still read the cluster to say how to undo the change.
+ */
 export function watchInterrupts(io: Io): Interrupts {
   let isWriting = false;
   let isStopped = false;

@@ -35,6 +35,7 @@ const FLAGS = {
       'NAMESPACE',
       'Allow handed-over CronJobs and backups here; may be repeated',
     ),
+    // The flag may be repeated, and may list several namespaces with commas.
     variadic: ',',
   },
   bucket: optionalFlag(readBucket, 'BUCKET', 'Store backups in this bucket, such as s3://backups/production'),
@@ -142,11 +143,11 @@ function dialogOf(io: Io, flags: Flags, { startWriting }: Interrupts): InstallDi
       return `nothing was changed${io.confirm ? '' : '; without a terminal, confirm with --yes'}`;
     },
     onFirstWrite: startWriting,
-    deployed({ notes }, { tick, chats }) {
+    deployed({ notes }, { tick: awaitsTick, chats }) {
       if (flags.output !== 'text') return;
       io.stdout.write(`${notes.trim()}\n`);
       if (chats.length > 0) io.stdout.write(`\nSending a test message to ${sinkNames(chats)}.\n`);
-      if (tick) io.stdout.write('\nWaiting for a tick. One starts every minute.\n');
+      if (awaitsTick) io.stdout.write('\nWaiting for a tick. One starts every minute.\n');
     },
   };
 }

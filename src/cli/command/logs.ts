@@ -1,4 +1,7 @@
-/** The command `minutehand logs`: its flags and help. app/logs/logs.ts finds the run and reads its log. */
+/**
+ * The command `minutehand logs`: its flags and help. app/logs/logs.ts finds the run and reads its log.
+ * cli/args/meant-command.ts decides earlier whether a command line with `logs` runs this command or `status`.
+ */
 
 import { readCount, readText } from '#app/config/parsers.ts';
 import { EXIT } from '#app/exit-code.ts';
@@ -17,6 +20,9 @@ import { callOf } from '#cli/args/options.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import { logWriter } from '#cli/output/log-lines.ts';
 import { present } from '#cli/output/present.ts';
+
+/** The schedule is one word, as in `cronjob/nightly`, or two, as in `cronjob nightly`. */
+const MAX_WORDS = 2;
 
 export const command = defineCommand({
   brief: "Print the log of a CronJob's or Plan's latest run",
@@ -47,18 +53,20 @@ Without a name, with another kind, or with a flag such as -o, logs means status.
     'KIND/NAME',
     'cronjob/NAME or plan/NAME',
     (io) => kindCompletions({ ...io, kinds: io.kinds.filter(({ hasLogs }) => hasLogs) }),
-    2,
+    MAX_WORDS,
   ),
   run(flags, io, args) {
     const { tail, follow, container } = flags;
     // A closed pipe, as with `| head`, stops the command like Ctrl-C.
     const isStopped = (): boolean => io.isStopped() || io.stdout.isClosed?.() === true;
+    // Combines the shared flags, which select the cluster or the files, with this command's own options.
     const call = callOf({ ...io, isStopped }, flags, {
       tail,
       follow,
       container,
       onLines: logWriter(io.stdout),
     });
+    // `onLines` has printed the log by then, so only the notices and the exit code remain.
     return present(io, flags, showLogs(call, referenceOf(args)), () => EXIT.done);
   },
 });

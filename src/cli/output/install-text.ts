@@ -10,6 +10,7 @@ function listText(items: readonly string[], otherwise: string): string {
   return items.join(' ') || otherwise;
 }
 
+/** `namespaces` is null if the release creates no roles. */
 function permissionText(namespaces: Namespaces | null): string {
   if (namespaces === null) return 'the namespaces that your own roles permit';
   return namespaces === 'all'
@@ -17,10 +18,12 @@ function permissionText(namespaces: Namespaces | null): string {
     : listText(namespaces, 'no namespace');
 }
 
+/** Where the ticks get Minutehand's code: from ConfigMaps, or from the user's own image. */
 function programText({ image, storedProgram }: ReleaseSummary): string {
   return storedProgram ? `in ConfigMaps, on ${image}` : image;
 }
 
+/** The wait is how long a schedule must be without a success before the sink gets an alert. */
 function waitText({ type, alertAfterSeconds, defaultWait }: AlertSummary): string {
   if (defaultWait) return `${type}, after the default wait`;
   return alertAfterSeconds === 0 ? type : `${type}, after ${spanText(alertAfterSeconds)} without a success`;
@@ -64,6 +67,7 @@ const LINES: Readonly<Record<string, (summary: ReleaseSummary) => string>> = {
   Alerts: alertsText,
   Heartbeat: ({ heartbeat }) => (heartbeat ? 'on' : 'off'),
 };
+/** The longest label, and two spaces. */
 const LABEL_WIDTH = 23;
 
 type Change = Pick<InstallPreview, 'version' | 'earlierVersion' | 'endsTrial' | 'summary' | 'earlierSummary'>;
@@ -84,7 +88,9 @@ export function installPreviewText(preview: Change): string {
     lines.push(`  ${label.padEnd(LABEL_WIDTH)}${value}${change}`);
   }
   lines.push(...defaultWaitLines(summary));
-  if (earlierVersion === null && summary.runsPodsIn !== null)
+  const isFirstInstallation = earlierVersion === null;
+  const createsRoles = summary.runsPodsIn !== null;
+  if (isFirstInstallation && createsRoles)
     lines.push('', 'It adds cluster-wide roles, and CRDs for backups. An uninstall keeps the CRDs.');
   // In a trial, the user runs the ticks in a loop on their own machine.
   if (endsTrial)

@@ -4,7 +4,7 @@ import type { LogLine } from '#app/logs/log-printer.ts';
 import type { Output } from '#cli/io.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 
-/** Escapes control characters, except for tabs. */
+/** Escapes control characters, except for tabs. `label` tells a run's containers and pods apart, if it has several. */
 function lineText({ label, text }: LogLine): string {
   const line = label === '' ? text : `[${label}] ${text}`;
   return `${line.split('\t').map(escapeText).join('\t')}\n`;
