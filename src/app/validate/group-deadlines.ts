@@ -25,7 +25,7 @@ import { type CheckContext, kindOf } from './check-object.ts';
 type Context = Pick<CheckContext, 'kinds' | 'settings' | 'referents' | 'now'>;
 
 const ASSUMED_RUN_SECONDS = HOUR;
-/** Enough for a daily member to meet a monthly one. */
+/** The next slots of a member that are checked. They are enough for a daily member to meet a monthly one. */
 const CHECKED_SLOTS = 32;
 
 interface Member {
@@ -50,6 +50,7 @@ function openMember(source: SourcedObject, context: Context): readonly Member[] 
   const deadline = waits ? schedule.deadlineSeconds : undefined;
   // A slot may always start within the grace period, even if its deadline is shorter.
   const deadlineSeconds = deadline === undefined ? undefined : Math.max(deadline, graceSeconds);
+  // Without its lower bound, the timing also gives past slots, whose runs may still hold the group.
   return [{ source, schedule, timing: withoutLowerBound(compiled.timing), deadlineSeconds }];
 }
 
@@ -65,6 +66,7 @@ function secondsToNextSlot(timing: Timing, slot: Instant): number {
  */
 function runSeconds({ source: { object }, timing }: Member, slot: Instant): number {
   const declared = parseDuration(object.metadata.annotations?.[MAX_DURATION_ANNOTATION] ?? '');
+  // Only a CronJob has this field.
   const limit = valueAt(object.spec ?? {}, ['jobTemplate', 'spec', 'activeDeadlineSeconds']);
   const limitSeconds = typeof limit === 'number' ? limit : Infinity;
   const assumed = Math.min(ASSUMED_RUN_SECONDS, limitSeconds, secondsToNextSlot(timing, slot));
@@ -76,15 +78,22 @@ function runSeconds({ source: { object }, timing }: Member, slot: Instant): numb
  * Simulates the latest run of each other member at or before `slot`, one after another. Returns the member that runs
  * last, if the group is still busy when the slot's deadline passes.
  */
-function holderPastDeadline(slot: Instant, deadline: number, others: readonly Member[]): Member | undefined {
+function holderPastDeadline(
+  slot: Instant,
+  deadlineSeconds: number,
+  others: readonly Member[],
+): Member | undefined {
   const turns = others.flatMap((member) => {
-    const at = latestAtOrBefore(member.timing, slot);
-    return at === undefined ? [] : [{ member, at }];
+    const dueAt = latestAtOrBefore(member.timing, slot);
+    return dueAt === undefined ? [] : [{ member, dueAt }];
   });
-  turns.sort((a, b) => a.at - b.at);
+  turns.sort((a, b) => a.dueAt - b.dueAt);
   let groupFreeAt = 0;
-  for (const { member, at } of turns) groupFreeAt = Math.max(groupFreeAt, at) + runSeconds(member, at);
-  return groupFreeAt > slot + deadline ? turns.at(-1)?.member : undefined;
+  for (const { member, dueAt } of turns) {
+    const startsAt = Math.max(groupFreeAt, dueAt);
+    groupFreeAt = startsAt + runSeconds(member, dueAt);
+  }
+  return groupFreeAt > slot + deadlineSeconds ? turns.at(-1)?.member : undefined;
 }
 
 /** Returns a member that can hold the group past the deadline of one of this member's next slots. */
@@ -102,6 +111,7 @@ function findHolder(member: Member, group: readonly Member[], now: Instant): Mem
 }
 
 function deadlineFinding({ source: { object }, schedule }: Member, holder: Member): Finding {
+  // The message quotes the deadline as it is written, without the grace period.
   const deadline = formatDuration(schedule.deadlineSeconds ?? 0);
   const behind = kindAndName(holder.source.object);
   return {
@@ -109,7 +119,7 @@ function deadlineFinding({ source: { object }, schedule }: Member, holder: Membe
     severity: 'warning',
     path: ['metadata', 'annotations', GROUP_ANNOTATION],
     what: `the starting deadline of ${deadline} can pass while a slot waits in the concurrency group ${annotatedGroupName(object)}`,
-    why: `the slot is then dropped; ${behind} can run first, and a run is assumed to take up to an hour`,
+    why: `the slot is then dropped; ${behind} can run first, and a run is assumed to take its ${MAX_DURATION_ANNOTATION}, or else up to an hour`,
     fix: `remove or raise the deadline, or move the times apart; if the other runs are shorter, give them ${MAX_DURATION_ANNOTATION}`,
   };
 }

@@ -42,6 +42,15 @@ test.each<[string, MemberSketch[], boolean]>([
   expect(warned.map(({ object }) => object.name)).toEqual(warns ? ['report'] : []);
 });
 
+test.each<[string, MemberSketch]>([
+  ['no declared duration', other(NIGHTLY)],
+  ['a declared duration of four hours', other('0 0 * * *', lasting('4h'))],
+])('the warning states how long a run is assumed to take, behind a member with %s', async (_, holder) => {
+  const { json } = await runOnObjects(['validate'], memberObjects([report(NIGHTLY, 600), holder]), { now });
+  const { why } = json.diagnostics.find(({ code }) => code === 'DeadlineTooShort');
+  expect(why).toContain('a run is assumed to take its minutehand.dev/max-duration, or else up to an hour');
+});
+
 test.each<[string, MemberSketch[], MemberSketch[], boolean]>([
   [
     'adds a deadline',
