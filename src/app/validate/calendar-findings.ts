@@ -21,6 +21,7 @@ import type { Instant } from '#core/time/instant.ts';
 const CRON_PATH = ['metadata', 'annotations', CRON_ANNOTATION];
 const EXCEPT_PATH = ['metadata', 'annotations', EXCEPT_ANNOTATION];
 
+/** The compiled timing, or undefined if the schedule has no calendar or is invalid. */
 function calendarOf(schedule: Schedule): Timing | undefined {
   if (schedule.timing.calendar === undefined) return undefined;
   const compiled = compileSchedule(schedule);
@@ -75,6 +76,7 @@ export function mixedDayNotes(schedule: Schedule): readonly Finding[] {
   const lines = calendarOf(schedule)?.calendar?.lines ?? [];
   return lines.flatMap(({ resolved }): Finding | [] => {
     const [list, businessDay, day] = DAY_AFTER_BUSINESS_DAY.exec(resolved) ?? [];
+    // A larger number cannot be meant as a business day.
     if (list === undefined || Number(day) > MAX_BUSINESS_DAY) return [];
     return {
       code: 'MixedDayList',
@@ -102,6 +104,7 @@ function crossedRunWarning({ effect, from, to }: CrossedRun): Finding {
         ...common,
         what: `the past run of ${from} moves to ${to}, so this month has a second run`,
         why: 'the business days are counted again after an edit of the holidays',
+        // An exclusion with a time of day drops the run. A plain date would be a holiday, and would move it again.
         fix: `make this edit after ${to}, or also add the freeze \`${to}T00:00..${to}\``,
       };
   }
@@ -116,7 +119,8 @@ export function holidayEditWarnings(old: Schedule, fresh: Schedule, now: Instant
 }
 
 function isExclusion(text: string): boolean {
-  return !('what' in parseExclusion(text));
+  const isProblem = 'what' in parseExclusion(text);
+  return !isProblem;
 }
 
 /**

@@ -4,9 +4,33 @@
  * before a tick decides on the schedule.
  *
  * Ticks store the first slot that the schedule has yet to handle in an annotation, the *next-slot record*. Normally the
- * slots from that one on are due. This file handles two exceptions:
- * - The record is outdated: it names 03:00, but the run of 03:00 or of a later slot has already started.
- * - The record names a due slot that an edit has since removed from the calendar.
+ * slots from the `recorded` one on are due. This file compares it with `handled`, the latest slot that has started or
+ * is done, and with `editedAt`, the time of the last edit, to find the exceptions.
+ *
+ * A record of a future slot needs no correction. The tables have every case of a past one. In the examples, it is
+ * 10:00, the calendar has 03:00, 06:00 and 09:00, and the spec's expression has 04:00 and 08:00. Of several due slots,
+ * the latest supersedes the others, as always.
+ *
+ * If `recorded <= handled`, the record is outdated. Either a tick was killed between starting a run and updating the
+ * record, or the usual controller started the run during a hand-back:
+ *
+ * |    | Edit    | The handled slot is                | recorded | handled | editedAt | So it was   | Due          |
+ * | -- | ------- | ---------------------------------- | -------- | ------- | -------- | ----------- | ------------ |
+ * | 1  | unknown | the recorded one, in the calendar  | 03:00    | 03:00   |          | a tick      | 06:00, 09:00 |
+ * | 2  | unknown | any other                          | 03:00    | 04:00   |          | a hand-back | 09:00        |
+ * | 3  | known   | in the calendar                    | 03:00    | 03:00   | 07:00    | a tick      | 09:00        |
+ * | 4  | known   | in neither calendar nor spec       | 05:00    | 05:00   | 07:00    | a tick      | 09:00        |
+ * | 5  | known   | only in the spec                   | 03:00    | 04:00   | 09:30    | a hand-back | 09:00        |
+ *
+ * If `recorded > handled`, the recorded slot has not run. The first row that matches applies:
+ *
+ * |    | The recorded slot is               | recorded | handled | editedAt         | Due                 |
+ * | -- | ---------------------------------- | -------- | ------- | ---------------- | ------------------- |
+ * | 6  | still in the calendar              | 06:00    | 03:00   | any              | 06:00, 09:00        |
+ * | 7  | excluded, as by a new freeze       | 05:00    | 03:00   | any              | 06:00, 09:00        |
+ * | 8  | removed, possibly after it was due | 05:00    | 03:00   | 07:00 or unknown | 05:00, 06:00, 09:00 |
+ * | 9  | removed by an edit without a time  | 05:00    | 02:00   | 01:00            | 05:00, 06:00, 09:00 |
+ * | 10 | removed before it was due          | 05:00    | 03:00   | 04:00            | 06:00, 09:00        |
  */
 
 import { writtenByOthersAt } from '#core/kind/edited-at.ts';
@@ -34,38 +58,37 @@ interface PastRecord {
   readonly spec: Timing;
 }
 
-/**
- * Tells apart the two ways in which a record comes to name a handled slot. True: a tick started the run, and was killed
- * before it updated the record. False: the schedule was handed back, and its usual controller started the run.
- */
+/** Whether a tick started the handled slot (cases 1, 3 and 4), and not the usual controller (cases 2 and 5). */
 function wasTickInterrupted({ recorded, handled, editedAt, calendar, spec }: PastRecord): boolean {
   const isCalendarSlot = isSlotOf(calendar, handled);
   // Without a known edit, the tick must have started exactly the recorded slot.
   if (editedAt === undefined) return isCalendarSlot && recorded === handled;
-  // The edit may have removed the slot from the calendar. The usual controller starts only slots of the spec.
+  // The usual controller starts only slots of the spec. So a slot that is in neither was started by a tick, and the
+  // edit has since removed it from the calendar.
   return isCalendarSlot || !isSlotOf(spec, handled);
 }
 
-/** Returns the first time that may be due, if the record names a slot that is already handled. */
+/** Returns the first time that may be due, if the record is outdated (cases 1 to 5). */
 function firstDueTime(record: PastRecord): number {
   const { handled, editedAt, spec } = record;
   // The slots since the interrupted tick are due, except those before an edit, which may have added them.
   if (wasTickInterrupted(record)) return later(handled, editedAt) + 1;
-  // The schedule was handed back and then over again. The spec applied in between, so its next slot is the first due.
+  // The schedule was handed back and then over again. The spec applied in between, so nothing was missed before the
+  // spec's next slot. In cases 2 and 5, that is 08:00.
   return nextSlotOfSpec(spec, handled);
 }
 
 /**
- * Whether an edit has moved the recorded slot after it became due. For example, a job is paused over its slot of 18:00,
- * and the commit that resumes it moves the time to 06:00. The run is still due, under the slot of 18:00.
+ * Whether an edit has moved the recorded slot after it became due (cases 8 and 9). For example, a job is paused over
+ * its slot of 18:00, and the commit that resumes it moves the time to 06:00. The run of 18:00 is still due.
  */
 function isMovedAfterPassing({ recorded, handled, editedAt, calendar }: PastRecord): boolean {
   const isStillInCalendar = isSlotOf(calendar, recorded);
   const isExcludedNow = exclusionAt(calendar, recorded) !== undefined;
   if (isStillInCalendar || isExcludedNow) return false;
   if (editedAt === undefined || editedAt >= recorded) return true;
-  // The last known edit came before the slot. But an edit that only removes an annotation may leave no time. If the
-  // last run came after the known edit and is no slot of the calendar, there must have been such a later edit.
+  // The last known edit came before the slot, but an edit that only removes an annotation may leave no time. In case 9,
+  // the run of 02:00 came after the known edit, and the calendar has no such slot. So there was a later edit.
   const hasUntimedEdit = editedAt <= handled && !isSlotOf(calendar, handled);
   return hasUntimedEdit;
 }
@@ -76,20 +99,24 @@ function readPastRecord(schedule: Schedule, handled: Instant, now: Instant): Pas
   const recorded = recordedNextSlot(object);
   if (recorded === undefined || recorded > now) return undefined;
   const calendar = compileSchedule(schedule);
+  // With a calendar, `expression` is the calendar's text, and `specExpression` keeps that of the spec.
   const spec = compileTiming({ ...timing, expression: timing.calendar?.specExpression ?? timing.expression });
   if (!calendar.ok || !spec.ok) return undefined;
   return {
     recorded: instant(recorded),
     handled,
     editedAt: writtenByOthersAt(object, now),
+    // The lower bound hides the slots before the recorded one, and the handled slot may be among them.
     calendar: withoutLowerBound(calendar.timing),
     spec: withoutLowerBound(spec.timing),
   };
 }
 
 /**
- * If the record is outdated, this corrects the time up to which no slot is due (`basesAfter`). If it names a due slot
- * that the calendar no longer has, this keeps that slot as the next one to run (`pin`).
+ * Returns the schedule with one of two corrections, or as it is:
+ * - Cases 1 to 5 replace `timing.basesAfter`, the lower bound: only slots after that time can be due. It was set to
+ *   just before the recorded slot when the schedule was read.
+ * - Cases 8 and 9 set `pin`, which makes one slot due although the calendar does not have it.
  */
 export function withSlotsDueAfterEdit(
   subject: Pick<Entry, 'kind' | 'schedule' | 'proved'>,
@@ -97,12 +124,15 @@ export function withSlotsDueAfterEdit(
   graceSeconds: number,
 ): Schedule {
   const { schedule, proved } = subject;
+  // The record counts only if ticks run the schedule by a calendar, or did so until its latest edit.
   if (!keepsNextSlot(subject)) return schedule;
   // `proved` is a slot that has a run, but that the status has not recorded yet.
   const handled = later(schedule.anchor, proved);
   const record = readPastRecord(schedule, handled, now);
   if (record === undefined) return schedule;
   if (record.recorded <= record.handled) {
+    // One second before the first due time. A slot of the last `graceSeconds` is always due, so the bound is also
+    // before those.
     const basesAfter = boundBefore(firstDueTime(record), now, graceSeconds);
     return { ...schedule, timing: { ...schedule.timing, basesAfter } };
   }

@@ -11,7 +11,7 @@ import { type Period, secondsOf } from './period.ts';
 const REPEAT_SECONDS = 8 * DAY;
 /** Two gaps end at about the same time of day if they are this close, such as 06:00 on Monday and 07:30 on Tuesday. */
 const SAME_TIME_SECONDS = 2 * HOUR;
-/** The weekly summary looks back eight days, and compares those gaps with earlier ones. */
+/** The summary's week begins up to eight days ago, and its gaps are compared with those of the eight days before. */
 const KEEP_SECONDS = 2 * REPEAT_SECONDS;
 /** Bounds the annotation in which the gaps are stored. */
 const MAX_GAPS = 100;
@@ -26,7 +26,7 @@ export function withLatestGap(stored: readonly Period[], latest: Period | undefi
   return [...kept, latest].slice(-MAX_GAPS);
 }
 
-/** Whether `other` ended at about the same time of day, and was at least half as long. */
+/** Whether `other` ended within eight days of the gap, at about the same time of day, and was at least half as long. */
 function resembles(other: Period, gap: Period): boolean {
   const distance = Math.abs(other.to - gap.to);
   const days = Math.round(distance / DAY);
@@ -53,9 +53,9 @@ export function isRoutine(gap: Period, all: readonly Period[]): boolean {
 export function joinGaps(gaps: readonly Period[]): readonly Period[] {
   const joined: Period[] = [];
   for (const gap of gaps.toSorted((a, b) => a.from - b.from)) {
-    const before = joined.at(-1);
-    if (before === undefined || before.to < gap.from) joined.push(gap);
-    else if (before.to < gap.to) joined[joined.length - 1] = { from: before.from, to: gap.to };
+    const previous = joined.at(-1);
+    if (previous === undefined || previous.to < gap.from) joined.push(gap);
+    else if (previous.to < gap.to) joined[joined.length - 1] = { from: previous.from, to: gap.to };
   }
   return joined;
 }

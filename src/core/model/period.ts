@@ -14,6 +14,7 @@ export function totalSeconds(periods: readonly Period[]): number {
   return periods.reduce((sum, period) => sum + secondsOf(period), 0);
 }
 
+/** The length of the overlap, or 0 if there is none. */
 export function sharedSeconds(a: Period, b: Period): number {
   return Math.max(0, Math.min(a.to, b.to) - Math.max(a.from, b.from));
 }

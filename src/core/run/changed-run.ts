@@ -33,7 +33,10 @@ export function isChangedRun(run: KubeObject): boolean {
   return run.metadata.annotations?.[CHANGED_ANNOTATION] === 'true' && controllerKeys(run).length === 0;
 }
 
-/** The index key of a schedule's changed runs. It differs from that of the runs that the schedule controls. */
+/**
+ * A schedule finds its runs in an index, under its uid. Its changed runs are under this other key, so that they stay
+ * out of its results.
+ */
 export function changedRunKey(scheduleUid: string | undefined): string {
   return `changed/${scheduleUid}`;
 }
@@ -41,6 +44,7 @@ export function changedRunKey(scheduleUid: string | undefined): string {
 /** Indexes a run by its controller's uid, or as a changed run. */
 export function controlledOrChangedKeys(run: KubeObject): readonly string[] {
   if (!isChangedRun(run)) return controllerKeys(run);
+  // A manual run has its schedule's uid in this annotation.
   const owner = run.metadata.annotations?.[OWNER_UID_ANNOTATION];
   return owner ? [changedRunKey(owner)] : [];
 }

@@ -13,7 +13,8 @@ export interface BusinessDay {
   /** Returns the set of a month's holidays. */
   readonly holidaysIn?: ((firstDay: number, length: number) => number) | undefined;
   /**
-   * If holidays would drop the run, it stays on its usual day instead. This is set to find the runs that are dropped.
+   * If holidays would drop the run, it stays on its usual day instead. Real schedules never have this. Checks set it on
+   * a copy, to see the slots that are dropped.
    */
   readonly keepsLostRun?: boolean;
 }
@@ -51,6 +52,7 @@ function nthDay(days: number, nth: number): number | undefined {
 export function businessDayBit(day: BusinessDay, firstDay: number, length: number): number {
   const workdays = workdaysOf(firstDay, length);
   const holidays = day.holidaysIn?.(firstDay, length) ?? 0;
+  // The day without holidays. It always exists, because n is at most `MAX_BUSINESS_DAY`.
   const usual = nthDay(workdays, day.nth) ?? 0;
   const moved = nthDay(workdays & ~holidays, day.nth);
   if (moved !== undefined && Math.abs(moved - usual) <= MAX_MOVE_DAYS) return 1 << moved;

@@ -26,6 +26,7 @@ interface Target {
 
 const FIVE_FIELDS = 'use exactly five fields';
 const BY_HAND = 'write the five fields from the minute to the day of week, and name the weekdays';
+/** Continues "if the first field means seconds, ", for an expression that restricts both day fields. */
 const ONE_DAY_FIELD =
   'remove it, and note that a day here matches if either day field does, while Spring needs both';
 const NO_SECONDS = 'a schedule has at most one slot in a minute, so repeat the work in the container';
@@ -43,6 +44,7 @@ function adviceToUse(fields: Fields | undefined, { dialect, accepts }: Target): 
 
 /** Converts five fields. Returns undefined if they are invalid, or if schedulers read them in several ways. */
 function convert(fields: Fields, numbering: Numbering): Fields | undefined {
+  // `?` becomes `*`, and a step without a start, such as `/5`, becomes `*/5`.
   const plain = fields.map((field) => (field === '?' ? '*' : field.toUpperCase().replace(/^\//, '*/')));
   const [minute = '', hour = '', day = '', month = '', weekday = ''] = plain;
   // Quartz ignores a step after a name.
@@ -94,12 +96,16 @@ function sixFieldsFix(fields: Fields, target: Target): string {
   const [, , day, , weekday = ''] = rest;
   const hasBothDays = day !== '*' && weekday !== '*';
   const isAmbiguous = hasBothDays || weekday.includes('/');
-  const withoutFirst = isAmbiguous ? undefined : adviceToUse(convert(rest, 'spring'), target);
-  if (seconds === '0' && withoutFirst !== undefined) return `there is no field for seconds; ${withoutFirst}`;
-  const withoutLast = adviceToUse(fields.slice(0, 5), target);
+  const adviceWithoutFirst = isAmbiguous ? undefined : adviceToUse(convert(rest, 'spring'), target);
+  // A leading 0 before five valid fields is taken for the seconds, so only that reading is given.
+  if (seconds === '0' && adviceWithoutFirst !== undefined)
+    return `there is no field for seconds; ${adviceWithoutFirst}`;
+  const adviceWithoutLast = adviceToUse(fields.slice(0, 5), target);
   const fallback = hasBothDays ? ONE_DAY_FIELD : BY_HAND;
-  const ifSeconds = `if the first field means seconds, ${withSecondsNote(withoutFirst ?? fallback, seconds)}`;
-  return withoutLast === undefined ? ifSeconds : `${ifSeconds}; if the last field is extra, ${withoutLast}`;
+  const ifSeconds = `if the first field means seconds, ${withSecondsNote(adviceWithoutFirst ?? fallback, seconds)}`;
+  return adviceWithoutLast === undefined
+    ? ifSeconds
+    : `${ifSeconds}; if the last field is extra, ${adviceWithoutLast}`;
 }
 
 /** For `0 3, 15 * * *`, in which the space splits a list into two fields. */

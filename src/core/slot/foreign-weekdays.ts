@@ -20,6 +20,7 @@ function numberOf(text: string, numbering: Numbering): number | undefined {
     if (named >= 0) return named + 1;
     return /^[1-7]$/.test(text) ? Number(text) : undefined;
   }
+  // `WEEKDAY_NAMES` begins with Sunday, and Spring reads `SUN` as 7.
   if (named >= 0) return named === 0 ? 7 : named;
   return /^[0-7]$/.test(text) ? Number(text) : undefined;
 }
@@ -48,16 +49,18 @@ function rangeBits(element: string, numbering: Numbering): number | undefined {
 
 /** Writes weekdays as ranges and single days, such as `0,4-6`. */
 function listOf(bits: number): string {
-  // One digit for each day from Sunday on, such as `1000111`. Each run of ones becomes an element of the list.
+  // One digit for each day from Sunday on, such as `1000111`. Consecutive ones become an element of the list.
   const flags = WEEKDAY_NAMES.map((_, weekday) => (bits >> weekday) & 1).join('');
-  const runs = [...flags.matchAll(/1+/g)].map(({ index, 0: run }) =>
-    run.length === 1 ? `${index}` : `${index}-${index + run.length - 1}`,
-  );
-  return runs.join(',');
+  const elements = [...flags.matchAll(/1+/g)].map((match) => {
+    const first = match.index;
+    const last = first + match[0].length - 1;
+    return first === last ? `${first}` : `${first}-${last}`;
+  });
+  return elements.join(',');
 }
 
 /**
- * Converts one element of a list. It stays as written if it means the same here: `MON-FRI` stays, and Quartz's `2-6`
+ * Converts one element of a list. It stays as written if it means the same in cron: `MON-FRI` stays, and Quartz's `2-6`
  * becomes `1-5`.
  */
 function convertElement(element: string, numbering: Numbering): string | undefined {
@@ -67,15 +70,16 @@ function convertElement(element: string, numbering: Numbering): string | undefin
   if (day !== undefined) {
     const value = numberOf(day, numbering);
     if (value === undefined) return undefined;
+    // A name, as in `FRI#3`, means the same everywhere.
     return /\d/.test(day) ? `${weekdayOf(value, numbering)}${suffix}` : element;
   }
   const bits = rangeBits(element, numbering);
   if (bits === undefined) return undefined;
-  // The days that cron would read in the same text.
-  const bitsHere = fieldBits(element, 0, element.length, WEEKDAYS_TO_6) & ~STAR_BIT;
+  // The days that cron would read in the same text. `STAR_BIT` is no day: it only marks a `*`.
+  const bitsInCron = fieldBits(element, 0, element.length, WEEKDAYS_TO_6) & ~STAR_BIT;
   // A range that ends with `SUN` is always rewritten, because a calendar reads that as 7, and `spec.schedule` as 0.
-  const meansSameHere = bitsHere === bits && !element.includes('-SUN');
-  return meansSameHere ? element : listOf(bits);
+  const meansSameInCron = bitsInCron === bits && !element.includes('-SUN');
+  return meansSameInCron ? element : listOf(bits);
 }
 
 /** Returns undefined if the field is invalid in the other scheduler. */

@@ -19,9 +19,17 @@ interface Field {
 }
 
 const ALL: Field = { form: 'all', text: '*' };
-const TIME_SPECS = [MINUTES_LOW, HOURS];
-const SPECS = [...TIME_SPECS, DAYS, MONTHS, WEEKDAYS_TO_7];
+/** The parser has two specs for the minute, one for each half of its bits. Both have the range 0 to 59. */
+const MINUTES = MINUTES_LOW;
+/** The weekdays have the range 0 to 6, and also accept 7 for Sunday. */
+const WEEKDAYS = WEEKDAYS_TO_7;
+const TIME_SPECS = [MINUTES, HOURS];
+/** The range and the value names of each field, in the order of an expression. */
+const SPECS = [...TIME_SPECS, DAYS, MONTHS, WEEKDAYS];
+/** A number, or a name such as `MON`. */
 const VALUE = /^(?:\d{1,2}|[a-z]{3})$/i;
+/** What `valueAt` returns for a word that is neither a number nor a name of the field. */
+const NO_VALUE = -1;
 
 /**
  * For each form of the hour, the accepted forms of the minute. Others give words such as "Every 10 minutes, at 09:00
@@ -42,24 +50,27 @@ const MINUTE_FORMS: Readonly<Record<Form, readonly Form[]>> = {
 function readStep(step: number, spec: FieldSpec): Field | undefined {
   if (step === 1) return ALL;
   const period = spec.max - spec.min + 1;
-  const isEven = spec !== DAYS && spec !== WEEKDAYS_TO_7 && step < period && period % step === 0;
+  const isEven = spec !== DAYS && spec !== WEEKDAYS && step < period && period % step === 0;
   return isEven ? { form: 'step', text: `*/${step}` } : undefined;
 }
 
 /** Returns undefined if a word is no value of the field, or if a value is repeated. */
 function readValues(words: readonly string[], spec: FieldSpec): readonly number[] | undefined {
-  const values = words.map((word) => (VALUE.test(word) ? valueAt(word, 0, word.length, spec) : -1));
-  // Both 0 and 7 are Sunday.
-  const distinct = new Set(values.map((value) => (value > spec.max ? spec.min : value)));
-  return values.includes(-1) || distinct.size < values.length ? undefined : values;
+  const values = words.map((word) => (VALUE.test(word) ? valueAt(word, 0, word.length, spec) : NO_VALUE));
+  if (values.includes(NO_VALUE)) return undefined;
+  // Both 0 and 7 are Sunday, so `0,7` repeats a value.
+  const distinct = new Set(values.map((value) => (spec === WEEKDAYS && value === 7 ? 0 : value)));
+  return distinct.size < values.length ? undefined : values;
 }
 
 function readField(text: string, spec: FieldSpec): Field | undefined {
   if (text === '*' || text === '?') return ALL;
+  // `0/15` is the same as `*/15` in the minute and the hour, whose values begin at 0.
   const [, start, step] = /^([*0])\/(\d+)$/.exec(text) ?? [];
   if (start === '*' || (start === '0' && TIME_SPECS.includes(spec))) return readStep(Number(step), spec);
+  // `L` is the last day of the month, `5L` its last Friday, and `5#2` its second Friday.
   if (spec === DAYS && text === 'L') return { form: 'one', text };
-  if (spec === WEEKDAYS_TO_7 && /^[0-6](?:L|#[1-5])$/.test(text)) return { form: 'one', text };
+  if (spec === WEEKDAYS && /^[0-6](?:L|#[1-5])$/.test(text)) return { form: 'one', text };
   return readListOrRange(text, spec);
 }
 
@@ -75,10 +86,13 @@ function readListOrRange(text: string, spec: FieldSpec): Field | undefined {
 export function plainExpression(timing: Timing): string | undefined {
   // The words would not show `H` or jitter, or that a day matches if either of the two day fields does.
   const matchesEitherDay = linesOf(timing).some(({ fields }) => fields.either);
-  if (timing.seeded || timing.never || matchesEitherDay) return undefined;
+  if (timing.seeded || matchesEitherDay) return undefined;
+  // A date such as 30 February has no slots to describe.
+  if (timing.never) return undefined;
   const written = withoutZonePrefix(timing.expression).trim();
-  // Several lines, or an exclusion, make more than five words.
   const words = splitWords(macroFields(written) ?? written);
+  // A calendar's `expression` has all its lines and exclusions, as in `0 3 * * * except 2027-12-24`. So this also
+  // rejects a calendar that has more than one line, or any exclusion.
   if (words.length !== SPECS.length) return undefined;
   const [minute, hour, day, month, weekday] = SPECS.map((spec, at) => readField(words[at] ?? '', spec));
   if (!(minute && hour && day && month && weekday)) return undefined;

@@ -4,7 +4,8 @@
  * its pod fits no node, they become missed.
  *
  * `record-slots.ts` calls `withStuckRuns` on the records that a tick is about to store. In this file, `stored` is the
- * history as the previous tick left it, and `view` is what this tick knows of the schedule.
+ * history as the previous tick left it, and `view` is what this tick knows of the schedule. A running record has a
+ * `cause` only while its run has a problem. `storedCause` masks and shortens a text for the history.
  */
 
 import { STUCK_SECONDS } from '#core/decide/stuck-run.ts';
@@ -14,7 +15,10 @@ import { type SeriesView, storedCause } from './record-runs.ts';
 import { isOfRun, type SlotRecord } from './records.ts';
 import { behindStuckRunCause, reasonOf, stuckCause, wasStuck } from './stored-causes.ts';
 
-/** Whether a run that took `seconds` has outlasted its following slot by an hour: over two hours for an hourly job. */
+/**
+ * Whether a run that took `seconds` has outlasted its following slot by an hour: over two hours for an hourly job.
+ * @param next returns the first slot after a time
+ */
 export function isFarOverdue(slot: Instant, seconds: number, next: SeriesView['next']): boolean {
   const nextSlot = next(slot);
   const intervalSeconds = nextSlot === undefined ? 0 : nextSlot - slot;
@@ -59,7 +63,7 @@ function missedIfItHadProblem(skipped: SlotRecord, stored: readonly SlotRecord[]
 }
 
 /** Marks the record of a run that is stuck now, or that earlier ticks saw stuck. */
-function withEarlierProblem(record: SlotRecord, stored: readonly SlotRecord[], view: SeriesView): SlotRecord {
+function withStuckMark(record: SlotRecord, stored: readonly SlotRecord[], view: SeriesView): SlotRecord {
   if (record.isManual) return record;
   if (isLongStuck(record, stored, view)) return markedAsStuck(record);
   const { outcome, seconds, cause } = record;
@@ -84,9 +88,11 @@ function isBehindStuckRun(record: SlotRecord): boolean {
  * that they stay one record while that cause varies.
  */
 function withBlockedSlots(records: readonly SlotRecord[], view: SeriesView): readonly SlotRecord[] {
+  // The records after the last scheduled run are of slots that got no run.
   const lastRunIndex = records.findLastIndex((one) => isOfRun(one) && !one.isManual);
   const afterLastRun = records.slice(lastRunIndex + 1);
   if (!afterLastRun.some(isBehindActiveRun)) return records;
+  // Set if an active run counts as stuck now. Its problem (`cause`) may be unknown.
   const stuck = view.stuckRun?.();
   // The run may have ended by now. An earlier slot that it blocked then still shows that it was stuck.
   const cause = stuck?.cause
@@ -105,6 +111,6 @@ export function withStuckRuns(
   records: readonly SlotRecord[],
   view: SeriesView,
 ): readonly SlotRecord[] {
-  const marked = records.map((record) => withEarlierProblem(record, stored, view));
+  const marked = records.map((record) => withStuckMark(record, stored, view));
   return withBlockedSlots(marked, view);
 }

@@ -15,10 +15,13 @@ export interface GapState {
 
 /** How long after its end a gap is worth a message. A chat that is added later does not hear of it. */
 const NEWS_SECONDS = HOUR;
-/** A chat that has been failing for days gets only the latest ones. */
+/** The most gaps in one message. A chat that has been failing for days gets only the latest ones. */
 const MAX_GAPS = 3;
 
-/** A gap that ended at 03:00 is news until 04:00. If the chat has failed since 03:30, it stays news. */
+/**
+ * A gap that ended at 03:00 is news until 04:00. If deliveries to the chat have failed since 03:30, it stays news,
+ * so that the chat hears of it once they work again.
+ */
 function isNews(gap: Period, { failingSince }: GapState, now: Instant): boolean {
   if (failingSince !== undefined) return failingSince - gap.to <= NEWS_SECONDS;
   return now - gap.to <= NEWS_SECONDS;

@@ -20,8 +20,8 @@ export interface BackfillSlot {
   /** The runs that the slot already has. If it has failed, only the failed ones. */
   readonly runs: readonly ObjectKey[];
   /**
-   * `create`: the backfill creates a run. `left`: a run is missing, but is left for another backfill. `none`: the slot
-   * gets no run.
+   * `create`: the backfill creates a run. `left`: a run is missing, but a limit such as the budget leaves it for
+   * another backfill. `none`: the slot gets no run.
    */
   readonly action: 'create' | 'left' | 'none';
 }
@@ -44,11 +44,13 @@ function knownFromRuns(runs: readonly Run[]): Known {
  */
 function hasSucceededByStatus({ schedule, runs }: Entry, slot: Instant): boolean {
   const { anchor, anchorFrom, recordedSuccess = 0 } = schedule;
+  // An anchor from elsewhere, such as the time of creation, is no slot that has run.
   if (anchorFrom !== 'status' || slot !== anchor || recordedSuccess < slot) return false;
   return !runs.some(({ phase, finishedAt }) => phase === 'succeeded' && finishedAt === recordedSuccess);
 }
 
 function knownFromRecords(entry: Entry, history: ScheduleHistory | undefined, slot: Instant): Known {
+  // A kind that can be backfilled has one series of records. A record covers the slots from `slot` to `last`.
   const records = history?.series[0]?.records ?? [];
   const record = records.findLast((one) => !one.isManual && one.slot <= slot && slot <= one.last);
   // The run is gone, so a record of it as running is out of date.

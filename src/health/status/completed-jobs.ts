@@ -9,7 +9,7 @@ import type { Json } from '#core/object/object.ts';
 import { textMember } from '#core/object/value-at.ts';
 import { inferredRun, type Run } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { HOUR } from '#core/time/units.ts';
+import { HOUR, MINUTE } from '#core/time/units.ts';
 import { slotInJobName } from '#health/past/failed-jobs.ts';
 import { eventTime } from '#kubernetes/pods/pod-cause.ts';
 import type { HealthContext } from './health.ts';
@@ -39,6 +39,7 @@ function unexplainedSlots(
   const isAnchorRetried = anchorRecord?.outcome === 'unknown' && isLeftToOthers && !schedule.suspended;
   const lacksAnchorOutcome = anchorFrom === 'status' && (isAnchorNew || isAnchorRetried);
   const slots = lacksAnchorOutcome ? [anchor, ...running] : running;
+  // `recordedSuccess` is the time of the last success in the status. Slots up to then need no event.
   return slots.filter((slot) => slot > recordedSuccess && !runs.some((run) => run.slot === slot));
 }
 
@@ -54,10 +55,11 @@ export function withCompletedJobs(entry: Entry, context: HealthContext): Entry {
   const namespace = metadata.namespace ?? '';
   const events = context.evidence.completions?.(namespace) ?? [];
   const completed = events.flatMap((event): Run | [] => {
+    // `regarding` is the object of the event, here the Job.
     const name = textMember(event['regarding'] as Json, 'name') ?? '';
     // A Job's name has its slot only to the minute.
-    const minute = slotInJobName(entry.schedule.object, name);
-    const slot = slots.find((one) => one - (one % 60) === minute);
+    const minuteStart = slotInJobName(entry.schedule.object, name);
+    const slot = slots.find((one) => one - (one % MINUTE) === minuteStart);
     if (slot === undefined) return [];
     const job = { apiVersion, kind: 'Job', metadata: { name, namespace } };
     return { ...inferredRun(job, 'succeeded'), slot, finishedAt: eventTime(event) ?? slot };

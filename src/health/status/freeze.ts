@@ -20,19 +20,20 @@ export function findFreeze(
 ): Pick<RunFacts, 'freeze' | 'isExcluded'> {
   if (!timing?.calendar?.exclusions.length) return {};
   // Slots from before the schedule's creation or last edit count too.
-  const unbounded = withoutLowerBound(timing);
-  const isOver = hasEnded(unbounded, now) && firstAfter(unbounded, now) === undefined;
+  const withPastSlots = withoutLowerBound(timing);
+  const isOver = hasEnded(withPastSlots, now) && firstAfter(withPastSlots, now) === undefined;
   if (isOver) return { freeze: { state: 'ended' } };
   // The limits are the calendar's first and last date. The time before a first date is no freeze.
-  const unlimited = withoutLimits(unbounded);
+  const withoutFirstAndLastDate = withoutLimits(withPastSlots);
   // The end of the present exclusion. It is `now` if there is none, and undefined if no end is found.
-  const until = firstOpenTime(unlimited, now);
+  const until = firstOpenTime(withoutFirstAndLastDate, now);
   if (until === undefined || until === now) return {};
   // If this exclusion drops any slot, it drops the one just before or just after now.
-  const allSlots = withDroppedSlots(unlimited);
+  const allSlots = withDroppedSlots(withoutFirstAndLastDate);
   const nearestSlots = [latestAtOrBefore(allSlots, now), firstAfter(allSlots, now)];
+  // A slot is in this exclusion, and not in an earlier one, if the exclusion that covers it also ends at `until`.
   const isInThisExclusion = (slot: Instant | undefined): boolean =>
-    slot !== undefined && slot < until && firstOpenTime(unlimited, slot) === until;
+    slot !== undefined && slot < until && firstOpenTime(withoutFirstAndLastDate, slot) === until;
   if (!nearestSlots.some(isInThisExclusion)) return { isExcluded: true };
   return { isExcluded: true, freeze: { state: 'frozen', until } };
 }

@@ -6,6 +6,9 @@
  * The health checks and the run history call `withGonePod`. The history stores the note with the cause, because the Job
  * and the settings may be different by the time of a reminder. A cause is plain text whose parts are joined by "; ", so
  * the rules here match its words.
+ *
+ * `found` is the explanation so far: the `cause`, a command that prints the log (`logs`), and the saved end of the log
+ * (`logTail`).
  */
 
 import { startOfRun } from '#core/decide/stuck-run.ts';
@@ -100,11 +103,11 @@ function hasExpired({ series, run, reason, context }: Failure, ttl: number): boo
 /** The settings that have deleted the Job by now. A Job that is still listed may be terminating. */
 function jobDeleters(failure: Failure): readonly Deleter[] {
   const { spec } = failure.series.object;
-  const found = memberAt(spec, 'failedJobsHistoryLimit') === 0 ? [NO_HISTORY] : [];
+  const byLimit = memberAt(spec, 'failedJobsHistoryLimit') === 0 ? [NO_HISTORY] : [];
   const ttl = jobSetting(failure, 'ttlSecondsAfterFinished');
-  if (typeof ttl !== 'number' || !hasExpired(failure, ttl)) return found;
+  if (typeof ttl !== 'number' || !hasExpired(failure, ttl)) return byLimit;
   const setting = `ttlSecondsAfterFinished: ${ttl}`;
-  return [...found, { setting, fix: 'raise ttlSecondsAfterFinished', seconds: ttl }];
+  return [...byLimit, { setting, fix: 'raise ttlSecondsAfterFinished', seconds: ttl }];
 }
 
 /** Names the settings that delete the pod soonest, and says how to change them. Undefined if no setting deletes it. */
@@ -125,9 +128,11 @@ function deletingSettingsText(failure: Failure): string | undefined {
 
 /** Whether `concurrencyPolicy: Replace` has deleted the unfinished Job for a later slot. */
 function wasReplaced({ series, run, reason }: Failure): boolean {
+  // `handled` is the latest slot that the scheduler has dealt with.
   const hasSuccessor = series.handled !== undefined && run.slot !== undefined && series.handled > run.slot;
-  const isUnfinished = run.object.kind !== 'Job' && reason === undefined && run.finishedAt === undefined;
-  return series.replaces === true && hasSuccessor && isUnfinished;
+  const isJobGone = run.object.kind !== 'Job';
+  const isUnfinished = reason === undefined && run.finishedAt === undefined;
+  return series.replaces === true && hasSuccessor && isJobGone && isUnfinished;
 }
 
 function retryAdvice(failure: Failure): string | undefined {
@@ -138,7 +143,7 @@ function retryAdvice(failure: Failure): string | undefined {
 
 /**
  * Whether a failed Job has no pod left, other than successful ones. Only a list from the cluster shows that, because
- * files may simply leave out the pods.
+ * files (`isExcerpt`) may simply leave out the pods. It is false if the Job itself is gone.
  */
 function hasLostPod({ series, run, reason, context }: Failure): boolean {
   if (run.recorded?.isGone || context.isExcerpt || reason === undefined) return false;
@@ -193,12 +198,14 @@ function isExplained({ cause = '', logs, logTail }: CauseAndLogs, failure: Failu
 function withCronJobNote(found: CauseAndLogs, failure: Failure): CauseAndLogs {
   const { cause = '', logTail } = found;
   if (failure.reason === 'DeadlineExceeded') return withDeadlineNote(found, failure);
+  // The cause of a disruption already says why the pod is gone, so it gets only the advice to retry, and that once.
   const retry = DISRUPTION.test(cause) ? retryAdvice(failure) : undefined;
   if (retry !== undefined && !cause.endsWith(retry))
     return { ...found, cause: joined(cause.replace(/\.$/, ''), retry) };
   const why = isExplained(found, failure) ? undefined : whyGone(failure, cause);
   if (why === undefined) return found;
   const partsAfterStart = cause.match(AFTER_START) ?? [];
+  // The `logs` command is dropped, because it needs the pod.
   return { cause: joined(failure.reason, ...partsAfterStart, GONE_NOTE + why), logTail };
 }
 

@@ -37,6 +37,7 @@ function podsWithAttempts(
   const mayHaveRestarted = restartsInPlace(series.object) && isOldEnough;
   if (!hasFailedPod && !mayHaveRestarted) return [];
   const pods = podsOfRun(series, run, evidence) ?? [];
+  // `jobCause` would prefer the live pod, which is the present attempt. So leave that out if a pod has ended.
   const ended = pods.filter((pod) => !isLivePod(pod));
   return ended.length > 0 ? ended : pods;
 }
@@ -44,7 +45,8 @@ function podsWithAttempts(
 export function explainRetry(series: RunSeries, run: Run, context: HealthContext): CauseAndLogs | undefined {
   const { kind, metadata } = run.object;
   if (kind !== 'Job') return undefined;
-  const attempt = jobCause(metadata.name, podsWithAttempts(series, run, context), []);
+  const noEvents: readonly KubeObject[] = [];
+  const attempt = jobCause(metadata.name, podsWithAttempts(series, run, context), noEvents);
   if (attempt?.state !== 'failed') return undefined;
   const cause = `an earlier attempt failed: ${attempt.text}`;
   return { cause, logs: attempt.logs, logTail: logTailOf(attempt, run, context.evidence) };

@@ -18,7 +18,9 @@ export function secondSlotOf(
   entry: AnyEntry | undefined,
   series: RunSeries | undefined,
 ): Instant | undefined {
-  if (reason !== 'RunFailed' || entry?.kind.backups !== undefined) return undefined;
+  const isBackup = entry?.kind.backups !== undefined;
+  if (reason !== 'RunFailed' || isBackup) return undefined;
+  // `next` returns the first slot after a time.
   const failedSlot = lastSuccess && series?.next(lastSuccess);
   const secondSlot = failedSlot && series?.next(failedSlot);
   if (!failedSlot || !secondSlot) return undefined;

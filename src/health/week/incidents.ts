@@ -52,11 +52,12 @@ export function hasHarm({ failed, lost, stuck }: Harm): boolean {
   return failed + lost + stuck > 0;
 }
 
-/** A run that is stuck beyond its next slot is treated like a lost slot. */
-export function hasLostSlots({ lost, stuck }: Harm): boolean {
+/** The summary treats both alike, because in both cases the work was not done in time. */
+export function hasLostOrStuck({ lost, stuck }: Harm): boolean {
   return lost + stuck > 0;
 }
 
+/** Returns one incident for these harmful records, or none if there are no records. */
 function incidentOf(records: readonly SlotRecord[], recoveredAt: Instant | undefined): readonly Incident[] {
   const [oldest] = records;
   const newest = records.at(-1);

@@ -7,7 +7,7 @@ import type { Period } from '#core/model/period.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { HOUR } from '#core/time/units.ts';
 import { normalizedCause } from '#kubernetes/pods/pod-cause.ts';
-import { hasLostSlots, type Incident } from './incidents.ts';
+import { hasLostOrStuck, type Incident } from './incidents.ts';
 import type { ScheduleWeek } from './schedule-week.ts';
 
 export interface ScheduleIncident extends Incident {
@@ -24,10 +24,11 @@ export interface Outage extends Period {
 }
 
 const WEEK_HOURS = 168;
+/** A surge that affects fewer schedules is no outage. */
 const MIN_SCHEDULES = 3;
 /** Some of many flaky jobs always fail together, so an outage needs this many times the incidents of an average hour. */
 const SURGE_FACTOR = 10;
-/** Shorter incidents are too common to show an outage. */
+/** Shorter incidents are too common to begin a surge. */
 const LASTING_SECONDS = 1800;
 
 function isWithin({ first, last }: Incident, from: number, to: number): boolean {
@@ -54,7 +55,8 @@ function findSurges(incidents: readonly ScheduleIncident[]): readonly Period[] {
   for (const [index, { first }] of lasting.entries()) {
     const previousSurge = surges.at(-1);
     if (previousSurge !== undefined && first <= previousSurge.to) continue;
-    // An outage reaches every hourly job within an hour.
+    // An outage reaches every hourly job within an hour. So `neededCount` incidents, counted from this one, must begin
+    // within that time.
     const lastNeeded = lasting[index + neededCount - 1];
     if (lastNeeded === undefined || lastNeeded.first - first > HOUR) continue;
     const together = lasting.slice(index).filter((one) => one.first - first <= HOUR);
@@ -75,13 +77,13 @@ function incidentsWithMainCause(incidents: readonly ScheduleIncident[]): readonl
 
 /**
  * Failed runs join the outage whatever their cause, because one outage makes different jobs fail with different
- * errors. Lost slots join it only if they have its main cause. Otherwise they keep their own entry, which the summary
- * ranks as more urgent than an outage.
+ * errors. Lost slots and stuck runs join it only if they have its main cause. Otherwise they keep their own entry,
+ * which the summary ranks as more urgent than an outage.
  */
 function outageOfSurge({ from, to }: Period, candidates: readonly ScheduleIncident[]): Outage | undefined {
   const within = candidates.filter((one) => isWithin(one, from, to));
   const withMainCause = new Set(incidentsWithMainCause(within));
-  const incidents = within.filter((one) => withMainCause.has(one) || !hasLostSlots(one));
+  const incidents = within.filter((one) => withMainCause.has(one) || !hasLostOrStuck(one));
   const schedules = new Set(incidents.map(({ schedule }) => schedule));
   if (schedules.size < MIN_SCHEDULES) return undefined;
   const first = incidents.reduce((time, one) => Math.min(time, one.first), Infinity);
@@ -102,7 +104,7 @@ function outageOfSurge({ from, to }: Period, candidates: readonly ScheduleIncide
  */
 function outageOfGap(gap: Period, candidates: readonly ScheduleIncident[]): Outage {
   const incidents = candidates.filter(
-    (one) => hasLostSlots(one) && isWithin(one, gap.from - HOUR, gap.to + HOUR),
+    (one) => hasLostOrStuck(one) && isWithin(one, gap.from - HOUR, gap.to + HOUR),
   );
   return { ...gap, isGap: true, incidents };
 }

@@ -15,6 +15,7 @@ export function weekBefore(now: Instant): Period {
 
 /** Counts the slots from `from` up to, but not including, `to`. It stops counting at `limit`. */
 export function slotsIn(timing: Timing, from: number, to: number, limit?: number): number {
+  // `countBetween` excludes its start and includes its end, so both move back by a second.
   return countBetween(withoutLowerBound(timing), instant(from - 1), instant(to - 1), limit);
 }
 
@@ -32,6 +33,7 @@ function exactSlots(timing: Timing, start: number, end: number): Slots {
 
 /** Estimates the record's slots from `start` up to `end`, as if they were evenly spaced. */
 function estimatedSlots({ slot, last, count }: SlotRecord, start: number, end: number): Slots {
+  // The slots are `(last - slot) / (count - 1)` apart. Ten daily slots from Monday have two before Wednesday's.
   const countBefore = (time: number): number => Math.ceil(((time - slot) * (count - 1)) / (last - slot));
   const countBeforeEnd = Math.min(count, countBefore(end));
   return { slot: instant(start), last: instant(end - 1), count: countBeforeEnd - countBefore(start) };

@@ -12,10 +12,13 @@ import { IN_ROUTINE_STOP, reasonOf, wasStuck } from '#health/history/stored-caus
 import { isFarOverdue } from '#health/history/stuck-runs.ts';
 import { partWithin } from './period.ts';
 
-/** Nodes leave and return some minutes apart from the last and the first tick. */
+/** Extends a stop at both ends, because the nodes do not leave and return exactly when the ticks stop and resume. */
 const MARGIN_SECONDS = 900;
 
-/** Whether a stop can be the reason for the outcome. A run that found no node fails only by its deadline. */
+/**
+ * Whether a stop can be the reason for the outcome. While the nodes are gone, a run waits, and fails only if it reaches
+ * its `activeDeadlineSeconds`. Any other failure is the job's own.
+ */
 function canStopExplain(record: SlotRecord): boolean {
   const { outcome } = record;
   if (outcome === 'failed') return reasonOf(record) === 'deadlineExceeded';
@@ -47,7 +50,7 @@ function withoutStoppedTime(
   const next = (after: Instant): Instant | undefined =>
     timing && firstAfter(withoutLowerBound(timing), after);
   const isStillStuck = isFarOverdue(slot, seconds - waited, next);
-  // Only its cause marks a successful run as stuck.
+  // A successful run counts as stuck only through its cause, so removing that makes it a normal success.
   return isStillStuck ? record : { ...record, cause: undefined };
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { createdAt } from '#core/decide/stuck-run.ts';
-import { type AnyEntry, triggersOf } from '#core/forecast/entries.ts';
+import { type AnyEntry, asDecidedEntry, triggersOf } from '#core/forecast/entries.ts';
 import type { Verification } from '#core/kind/restore-evidence.ts';
 import type { Period } from '#core/model/period.ts';
 import { isMuted } from '#core/object/mute.ts';
@@ -48,12 +48,14 @@ function coverageOf(
   if (row.reason === 'NotRecorded') return 'unrecorded';
   if (row.reason === 'Unreadable') return 'missing';
   if (row.historyStaleSince !== undefined) return 'stale';
-  if (row.history !== undefined)
-    return recordedSince !== undefined || counts.unknown > 0 ? 'partial' : 'whole';
-  // Ticks keep no history of a schedule that has no slots.
+  // `recordedSince` is set only if the history begins after some of the week's slots.
+  const beginsTooLate = recordedSince !== undefined;
+  if (row.history !== undefined) return beginsTooLate || counts.unknown > 0 ? 'partial' : 'whole';
+  // There is no history. That is right for a schedule without a next slot, because ticks keep none of it.
   return isCreatedAfterWeek || row.next === undefined ? 'whole' : 'missing';
 }
 
+/** The newest restore test of any age, and the number of tests that failed in the week. */
 function testsOf({ verification, history }: ScheduleHealth, { from, to }: Period): ScheduleWeek['tests'] {
   const failures = (history?.tests ?? []).filter(
     ({ result, completedAt }) => result === 'Failed' && completedAt >= from && completedAt < to,
@@ -67,6 +69,7 @@ function testsOf({ verification, history }: ScheduleHealth, { from, to }: Period
  */
 function needsAttention({ state, reason, freeze, isLongUnknown }: ScheduleHealth): boolean {
   if (isFinalFailure(reason, freeze)) return false;
+  // A health that has been unknown for several slots may hide a failure.
   return isUnhealthy(state) || isLongUnknown === true;
 }
 
@@ -89,8 +92,8 @@ export function scheduleWeek(
   const created = createdAt(object);
   const tally = tallyWeek(allSeries, week, created, stops);
   const isCreatedAfterWeek = created !== undefined && created >= week.to;
-  // Only a kind whose Backups can have restore tests has `restoreEvidence`.
-  const hasBackups = entry?.decision !== undefined && entry.schedule.restoreEvidence !== undefined;
+  // `asDecidedEntry` leaves out the forecast-only kinds. Of the others, only a Plan has `restoreEvidence`.
+  const canHaveRestoreTests = asDecidedEntry(entry)?.schedule.restoreEvidence !== undefined;
   return {
     ...tally,
     key,
@@ -100,6 +103,6 @@ export function scheduleWeek(
     isMuted: isMuted(object.metadata, now),
     pause: row.reason === 'Suspended' ? 'suspended' : row.freeze?.state,
     coverage: coverageOf(row, tally, isCreatedAfterWeek),
-    tests: hasBackups ? testsOf(row, week) : undefined,
+    tests: canHaveRestoreTests ? testsOf(row, week) : undefined,
   };
 }

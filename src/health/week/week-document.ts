@@ -5,7 +5,7 @@ import { maskText, newMask } from '#core/mask/mask.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { formatInstant, formatOrNull } from '#core/time/instant.ts';
 import type { ScheduleWeek } from './schedule-week.ts';
-import { lateStartOf, type Week } from './week.ts';
+import { lateInstallTime, type Week } from './week.ts';
 
 interface ScheduleWeekDocument
   extends ObjectKey,
@@ -64,7 +64,7 @@ export function toWeekDocument(week: Week): WeekDocument {
     from: formatInstant(from),
     to: formatInstant(to),
     lastTick: typeof lastTick === 'number' ? formatInstant(lastTick) : null,
-    installedAt: formatOrNull(lateStartOf(week)),
+    installedAt: formatOrNull(lateInstallTime(week)),
     gaps: toGapDocuments(week),
     verdict,
     counts,

@@ -9,7 +9,7 @@ import { weekBefore } from './period.ts';
 import type { ScheduleWeek } from './schedule-week.ts';
 import { noCounts, type WeekCounts } from './tally.ts';
 
-/** Allows for an upgrade or a node drain. */
+/** If the last successful tick is older, ticks count as stopped. This allows for an upgrade or a node drain. */
 const MAX_TICK_AGE_SECONDS = 15 * 60;
 
 /** The periods without a tick that reach into the week, oldest first. Each is in one of the two lists. */
@@ -61,8 +61,8 @@ export function isIncomplete({ coverage }: ScheduleWeek): boolean {
   return coverage !== 'whole' && coverage !== 'unrecorded';
 }
 
-/** The time of the installation, if the week began before it. */
-export function lateStartOf({ from, installedAt }: Week): Instant | undefined {
+/** The time of Minutehand's installation, if the week began before it. */
+export function lateInstallTime({ from, installedAt }: Week): Instant | undefined {
   return installedAt !== undefined && installedAt > from ? installedAt : undefined;
 }
 

@@ -1,6 +1,9 @@
 /** Describes cron expressions in words, such as "At 03:00, every day", with the library cronstrue. */
 
-/** The words for each expression that `plainExpression` has returned. */
+/**
+ * The words for each expression that `plainExpression` has returned. That is undefined for a schedule that gets no
+ * words. The key type allows it, so that callers can look up any result.
+ */
 export type ScheduleWords = ReadonlyMap<string | undefined, string>;
 
 export const NO_WORDS: ScheduleWords = new Map();

@@ -27,7 +27,10 @@ function chooseContainer(pod: JsonObject, name: string | undefined): JsonObject 
   return `${problem}: choose one of ${listed(all.map(nameOf), all.length)} with \`container\``;
 }
 
-/** `$(NAME)` expands only to an earlier variable, so a new one goes before its first use. */
+/**
+ * Replaces or adds one variable. Kubernetes expands `$(NAME)` in a value only if `NAME` is earlier in the list, so a
+ * new variable goes before its first use.
+ */
 function withVariable(env: readonly Json[], [name, value]: readonly [string, string]): readonly Json[] {
   const variable = { name, value };
   if (env.some((one) => nameOf(one) === name))
@@ -41,6 +44,7 @@ function changedContainer(container: JsonObject, { env = {}, args }: RunChange):
   return { ...container, ...(variables.length > 0 && { env: variables }), ...(args && { args }) };
 }
 
+/** Replaces the container `before` with `after`, in whichever list has it. */
 function withContainer(pod: JsonObject, before: JsonObject, after: JsonObject): JsonObject {
   const list = CONTAINER_LISTS.find((one) => itemsAt(pod, one).includes(before)) ?? '';
   return { ...pod, [list]: itemsAt(pod, list).map((one) => (one === before ? after : one)) };

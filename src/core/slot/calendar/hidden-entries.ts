@@ -15,7 +15,10 @@ type IsEntry = (text: string) => boolean;
 const IN_SENTENCE =
   /^(?:added|after|and|as|at|before|by|changed|e\.g\.|for|formerly|from|in|is|like|not|of|on|or|previously|replaces|see|since|than|through|to|until|updated|was|with)$|:$/i;
 
-/** The entry that these words end with: one word for dates and macros, or five for an expression. */
+/**
+ * The entry that these words end with: one word for dates and macros, or five for an expression. `at` is the index of
+ * its first word.
+ */
 function lastEntry(words: readonly string[], isEntry: IsEntry): { text: string; at: number } | undefined {
   const starts = [words.length - 5, words.length - 1].filter((at) => at >= 0);
   return starts.map((at) => ({ text: words.slice(at).join(' '), at })).find(({ text }) => isEntry(text));
@@ -34,13 +37,15 @@ function entryAfterSemicolon(comment: string, isEntry: IsEntry): string | undefi
 
 /**
  * Finds an entry at the end of a comment, or before a further `#`.
- * @param isJoined the value is a single line, so YAML may have joined several
+ * @param isSingleLine the whole annotation is one line, so YAML may have joined several
  */
-function entryOfJoinedLine(comment: string, isJoined: boolean, isEntry: IsEntry): string | undefined {
+function entryOfJoinedLine(comment: string, isSingleLine: boolean, isEntry: IsEntry): string | undefined {
   // The words between one `#` and the next.
   const pieces = comment.split(/\s#/).map(splitWords);
-  // In a value of several lines, only an entry with a comment of its own is taken for a joined line.
-  for (const words of isJoined ? pieces : pieces.slice(0, -1)) {
+  // If the annotation has several lines, joining is less likely. An entry then counts only if another `#` follows it,
+  // which is true of all pieces but the last.
+  const candidates = isSingleLine ? pieces : pieces.slice(0, -1);
+  for (const words of candidates) {
     const entry = lastEntry(words, isEntry);
     const wordBefore = entry && words[entry.at - 1];
     // There is no entry, or it follows the `#` directly, and so is turned off on purpose.
@@ -54,11 +59,11 @@ function entryOfJoinedLine(comment: string, isJoined: boolean, isEntry: IsEntry)
 
 /** Returns the first hidden entry of each line. */
 export function hiddenEntries(value: string, isEntry: IsEntry): readonly CalendarEntry[] {
-  const isJoined = !value.trim().includes('\n');
+  const isSingleLine = !value.trim().includes('\n');
   return value.split('\n').flatMap((written, index) => {
     const comment = commentOf(written);
     if (comment === undefined) return [];
-    const text = entryAfterSemicolon(comment, isEntry) ?? entryOfJoinedLine(comment, isJoined, isEntry);
+    const text = entryAfterSemicolon(comment, isEntry) ?? entryOfJoinedLine(comment, isSingleLine, isEntry);
     return text === undefined ? [] : { text, line: index + 1 };
   });
 }

@@ -20,25 +20,28 @@ function coversDay({ from, end, pattern }: Exclusion, day: number): boolean {
   return from <= day * DAY_MINUTES && day * DAY_MINUTES < end;
 }
 
-/** The holidays of a month as bits, day 1 at bit 0. `first` is the month's first day, counted from the epoch. */
-function holidayBits(holidays: readonly Exclusion[], first: number, length: number): number {
+/** The holidays of a month as bits, day 1 at bit 0. `firstDay` is the month's first day, counted from the epoch. */
+function holidayBits(holidays: readonly Exclusion[], firstDay: number, length: number): number {
   let bits = 0;
-  for (let date = 0; date < length; date++)
-    if (holidays.some((holiday) => coversDay(holiday, first + date))) bits |= 1 << date;
+  for (let bit = 0; bit < length; bit++)
+    if (holidays.some((holiday) => coversDay(holiday, firstDay + bit))) bits |= 1 << bit;
   return bits;
 }
 
 function holidayRulesOf(exclusions: readonly Exclusion[]): HolidayRules {
+  // A holiday names whole days. The other exclusions, such as those with a time of day, drop a run without moving it.
   const holidays = exclusions.filter(({ kind }) => kind === 'holiday');
-  const months = new Map<number, number>();
+  const bitsByMonth = new Map<number, number>();
   return {
-    holidaysIn: (first, length) => memoized(months, first, () => holidayBits(holidays, first, length)),
+    holidaysIn: (firstDay, length) =>
+      memoized(bitsByMonth, firstDay, () => holidayBits(holidays, firstDay, length)),
   };
 }
 
 /** Schedules with the same annotation share one list of exclusions, and so the holidays of each month. */
 const rulesByExclusions = new WeakMap<readonly Exclusion[], HolidayRules>();
 
+/** `extended.dates` has the special forms in a line's day of month, such as `B#1` or `LW`. */
 function hasBusinessDay({ fields }: Timing): boolean {
   return fields.extended?.dates.some(({ kind }) => kind === 'business-day') === true;
 }
@@ -62,6 +65,7 @@ export function withHolidays(line: Timing, exclusions: readonly Exclusion[]): Ti
 function withoutExclusions(timing: Timing, rules: HolidayRules): Timing {
   if (timing.calendar === undefined) return timing;
   const lines = timing.calendar.lines.map((line) => withHolidayRules(line, rules));
+  // The search for slots reads `patterns`, so they must be the fields of the new lines.
   const patterns = lines.map(({ fields }) => fields);
   return { ...timing, calendar: { ...timing.calendar, lines, patterns, exclusions: [] } };
 }

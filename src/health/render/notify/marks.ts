@@ -8,6 +8,10 @@ import type { Notification } from './notification.ts';
 const MARKS = ['🔴', '⚠️', '✅', '➖'] as const;
 const [BROKEN, WARNING, RECOVERED, ENDED] = MARKS;
 
+/**
+ * An open alert gets `BROKEN`, or `WARNING` if the schedule is only suspended. An alert that ends without a recovery
+ * gets `ENDED`.
+ */
 export function markOf({ status, health }: Pick<AlertEvent, 'status' | 'health'>): string {
   if (status === 'firing' || status === 'reminder') return isPause({ health }) ? WARNING : BROKEN;
   return status === 'recovered' ? RECOVERED : ENDED;

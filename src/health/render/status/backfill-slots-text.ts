@@ -10,6 +10,7 @@ import { table } from '#render/text/table.ts';
 
 const MAX_ROWS = 100;
 const MAX_COMMANDS = 5;
+/** `isReason` marks a column of free text, which the table wraps. */
 const COLUMNS = ['SLOT', 'ACTION', { title: 'BEFORE THIS BACKFILL', isReason: true }];
 
 /** The last column: the outcome that the slot had before the backfill, with its runs or its cause. */
@@ -33,12 +34,16 @@ export function backfillSlotsText(
   return `${[...table(COLUMNS, rows, style), ...more].join('\n')}\n\n`;
 }
 
-/** Says how to repeat the slots whose failed runs still exist. */
+/**
+ * Says how to repeat the slots whose failed runs still exist.
+ * @param context the kubeconfig context, which the advised commands must use too
+ */
 export function repeatFailuresText(slots: readonly BackfillSlot[], context: string | undefined): string {
   const failed = slots.filter(({ outcome }) => outcome === 'failed').flatMap(({ runs }) => runs);
   if (failed.length === 0) return '';
   const flags = context === undefined ? '' : shell` --context ${context}`;
   const commands = failed.slice(0, MAX_COMMANDS).map(({ group, kind, name, namespace }) => {
+    // kubectl knows `job`. Other kinds get their API group, because their names may be ambiguous.
     const type = group === 'batch' ? kind.toLowerCase() : `${kind.toLowerCase()}.${group}`;
     return `  ${escapeText(shell`kubectl delete ${type} ${name} -n ${namespace}` + flags)}`;
   });

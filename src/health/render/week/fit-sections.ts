@@ -63,6 +63,7 @@ function fitSection({ count, perLine, line }: Section, bytes: number): Fitted {
 /** Returns the lines in the order of the sections. A footer, which is not within `bytes`, counts what was cut. */
 export function fitSections(sections: readonly Section[], bytes: number): readonly string[] {
   const fitted = new Map<Section, Fitted>();
+  // Fits the sections of one rank into `space` bytes, stores each in `fitted`, and returns the bytes used.
   const fitRank = (wanted: Section['rank'], space: number): number => {
     let used = 0;
     for (const section of sections.filter(({ rank }) => rank === wanted)) {

@@ -12,7 +12,7 @@ import { grouped, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/time/span-text.ts';
 import { isBareExit } from '#health/render/notify/entries.ts';
 import type { Quote } from '#health/render/notify/entry-text.ts';
-import { hasLostSlots, totalHarm } from '#health/week/incidents.ts';
+import { hasLostOrStuck, totalHarm } from '#health/week/incidents.ts';
 import { groupIncidents, type Outage, type ScheduleIncident } from '#health/week/outages.ts';
 import type { ScheduleWeek } from '#health/week/schedule-week.ts';
 import type { Week } from '#health/week/week.ts';
@@ -63,7 +63,7 @@ function openProblemLine(schedule: ScheduleWeek, quote: Quote): Line {
 }
 
 function lostSlotsLine({ schedule, incidents }: Affected, quote: Quote): Line {
-  const latest = incidents.findLast(hasLostSlots);
+  const latest = incidents.findLast(hasLostOrStuck);
   const facts = harmFacts(totalHarm(incidents)).join(', ');
   const day = latest ? `, last on ${dayOf(latest.last)}` : '';
   return [
@@ -86,22 +86,20 @@ function outageLine(outage: Outage, quote: Quote): Line {
     : `Outage ${period}`;
   if (incidents.length === 0) return [`${head}.`];
   const affected = bySchedule(incidents);
-  const names = affected.slice(0, OUTAGE_NAMES).map(({ schedule }) => nameOf(schedule, quote));
+  const names = firstFew(affected, OUTAGE_NAMES, ({ schedule }) => nameOf(schedule, quote));
   return [
     `${head}: ${harmFacts(totalHarm(incidents)).join(', ')} in ${plural(affected.length, 'schedule')}`,
-    `\n    ${firstFew(names, OUTAGE_NAMES, affected.length)}`,
+    `\n    ${names}`,
+    // Unrelated failures share a cause that has only an exit code, so it does not explain an outage.
     ...detailLines('Cause', isBareExit(cause) ? [] : [briefCause(cause)], quote),
   ];
 }
 
 /** Names the schedules whose failures have ended. It has one line, whatever their number. */
 function endedSection(affected: readonly Affected[], quote: Quote): Section {
-  const line = (): Line => {
-    const names = affected.slice(0, ENDED_NAMES).map(({ schedule, incidents }) => {
-      return `${nameOf(schedule, quote)} (${plural(totalHarm(incidents).failed, 'run')})`;
-    });
-    return [`Failures that have ended: ${firstFew(names, ENDED_NAMES, affected.length)}`];
-  };
+  const textOf = ({ schedule, incidents }: Affected): string =>
+    `${nameOf(schedule, quote)} (${plural(totalHarm(incidents).failed, 'run')})`;
+  const line = (): Line => [`Failures that have ended: ${firstFew(affected, ENDED_NAMES, textOf)}`];
   const { length } = affected;
   return { label: 'with ended failures', rank: 'rest', count: length, perLine: length, line };
 }
@@ -112,7 +110,9 @@ export function problemSections({ schedules, gaps }: Week, quote: Quote): readon
   const { outages, others } = groupIncidents(schedules, gaps);
   // The incidents outside any outage, of schedules that have no open problem.
   const ended = bySchedule(others).filter(({ schedule }) => schedule.problem === undefined);
-  const hasLost = ({ incidents }: Affected): boolean => incidents.some(hasLostSlots);
+  const { withLostSlots = [], withOnlyFailures = [] } = Object.groupBy(ended, ({ incidents }) =>
+    incidents.some(hasLostOrStuck) ? 'withLostSlots' : 'withOnlyFailures',
+  );
   const ofGaps = outages.filter(({ isGap }) => isGap);
   const ofSurges = outages.filter(({ isGap }) => !isGap);
   return [
@@ -120,13 +120,10 @@ export function problemSections({ schedules, gaps }: Week, quote: Quote): readon
       outageLine(outage, quote),
     ),
     linePerItem('with problems', 'urgent', open, (schedule) => openProblemLine(schedule, quote)),
-    linePerItem('with lost slots', 'urgent', ended.filter(hasLost), (one) => lostSlotsLine(one, quote)),
+    linePerItem('with lost slots', 'urgent', withLostSlots, (one) => lostSlotsLine(one, quote)),
     linePerItem(ofSurges.length === 1 ? 'outage' : 'outages', 'rest', ofSurges, (outage) =>
       outageLine(outage, quote),
     ),
-    endedSection(
-      ended.filter((one) => !hasLost(one)),
-      quote,
-    ),
+    endedSection(withOnlyFailures, quote),
   ];
 }

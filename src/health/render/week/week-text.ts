@@ -15,7 +15,7 @@ import { sizeOf } from '#health/render/notify/chat.ts';
 import type { Quote } from '#health/render/notify/entry-text.ts';
 import { inert, type Report } from '#health/render/notify/notification.ts';
 import { PAUSES, type ScheduleWeek } from '#health/week/schedule-week.ts';
-import { hasProblem, hasRecentTick, isIncomplete, lateStartOf, type Week } from '#health/week/week.ts';
+import { hasProblem, hasRecentTick, isIncomplete, lateInstallTime, type Week } from '#health/week/week.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { fitSections, type Line, linePerItem, type Section } from './fit-sections.ts';
 import { problemSections } from './problem-sections.ts';
@@ -34,6 +34,7 @@ function testLine(schedule: ScheduleWeek, quote: Quote): Line {
   const { newest, failed = 0 } = schedule.tests ?? {};
   const failures = failed > 0 ? `; ${plural(failed, 'restore test')} failed in the week` : '';
   if (newest === undefined) return [name + failures];
+  // `inert` keeps a chat from reading the name as a mention or a link.
   const backup = quote(inert(escapeText(newest.backup)));
   const result = `${newest.result.toLowerCase()} its restore test on ${dayOf(newest.completedAt)}`;
   const causes = detailLines('Cause', newest.result === 'Failed' ? [newest.message] : [], quote);
@@ -68,7 +69,7 @@ function nameList(
 
 /** The schedules with an incomplete history, except those whose history only lacks the time before the installation. */
 function incompleteSchedules(week: Week): readonly ScheduleWeek[] {
-  const installedAt = lateStartOf(week);
+  const installedAt = lateInstallTime(week);
   const lacksOnlyStart = ({ coverage, recordedSince, counts }: ScheduleWeek): boolean =>
     coverage === 'partial' && counts.unknown === 0 && isShortlyAfter(recordedSince, installedAt);
   return week.schedules.filter((one) => isIncomplete(one) && !lacksOnlyStart(one));
@@ -99,6 +100,7 @@ function pauseSections(
 /** Worst first. Passed restore tests come late among the backups, because they can fill a message. */
 function sectionsOf(week: Week, quote: Quote): readonly Section[] {
   const name = (schedule: ScheduleWeek): string => nameOf(schedule, quote);
+  // Only a Plan has `tests`, even if none has run.
   const { plans = [], jobs = [] } = Object.groupBy(week.schedules, ({ tests }) => (tests ? 'plans' : 'jobs'));
   const { failed = [], passed = [], untested = [] } = Object.groupBy(plans, testResultOf);
   const skipping = week.schedules.filter(({ causes }) => causes.skipped.length > 0);
@@ -148,11 +150,11 @@ function tickText(week: Week): string {
 }
 
 function stopsText({ stops }: Week): string {
-  const texts = stops.map((stop) => {
+  const list = firstFew(stops, MAX_STOPS, (stop) => {
     const startWithoutYear = dayAndClockOf(stop.from).slice('YYYY-'.length);
     return `${startWithoutYear} (${Math.round(secondsOf(stop) / HOUR)} h)`;
   });
-  return `Routine stops, whose slots count as skipped: ${firstFew(texts, MAX_STOPS)}.`;
+  return `Routine stops, whose slots count as skipped: ${list}.`;
 }
 
 function installationText(start: Instant, { to }: Week): string {
@@ -161,7 +163,7 @@ function installationText(start: Instant, { to }: Week): string {
 }
 
 function openingLines(week: Week): readonly string[] {
-  const installedAt = lateStartOf(week);
+  const installedAt = lateInstallTime(week);
   const incomplete = incompleteSchedules(week).length;
   const lines = [
     totalsText(week),
@@ -194,7 +196,7 @@ function incompleteText(week: Week): string {
   const seconds = totalSeconds(week.gaps);
   if (seconds > 0) return `nothing was watched for ${spanText(seconds)}`;
   const hasNoOtherReason = hasRecentTick(week) && week.isReadInFull && incompleteSchedules(week).length === 0;
-  const start = hasNoOtherReason ? lateStartOf(week) : undefined;
+  const start = hasNoOtherReason ? lateInstallTime(week) : undefined;
   return start === undefined ? 'the record is incomplete' : `watched only since ${dayOf(start)}`;
 }
 
@@ -212,8 +214,10 @@ function verdictText(week: Week): string {
 }
 
 export function weekReport(week: Week): Report {
+  // `week.to` is the midnight after the week.
+  const lastDay = dayOf(instant(week.to - 1));
   return {
-    headline: `${dayOf(week.from)} to ${dayOf(instant(week.to - 1))} UTC, ${verdictText(week)}`,
+    headline: `${dayOf(week.from)} to ${lastDay} UTC, ${verdictText(week)}`,
     lines: (quote, bytes) => weekLines(week, quote, bytes),
   };
 }

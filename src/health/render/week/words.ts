@@ -1,4 +1,8 @@
-/** Formatting helpers for the lines of the weekly summary. */
+/**
+ * Formatting helpers for the lines of the weekly summary. Times are in UTC. Names and causes come from the cluster, so
+ * they pass through `inert`, which shortens them and breaks mentions such as `@channel`. `quote` then formats them for
+ * the chat.
+ */
 
 import { plural } from '#core/text/plural.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
@@ -54,8 +58,8 @@ export function harmFacts({ failed, lost, stuck }: Harm): readonly string[] {
   ];
 }
 
-/** Lists the first few texts, and counts the others. */
-export function firstFew(texts: readonly string[], limit: number, total = texts.length): string {
-  const shown = texts.slice(0, limit).join(', ');
-  return total > limit ? `${shown} and ${plural(total - limit, 'more', 'more')}` : shown;
+/** Lists up to `limit` items, and counts the others, as in `a, b and 3 more`. */
+export function firstFew<T>(items: readonly T[], limit: number, textOf: (item: T) => string): string {
+  const shown = items.slice(0, limit).map(textOf).join(', ');
+  return items.length > limit ? `${shown} and ${plural(items.length - limit, 'more', 'more')}` : shown;
 }

@@ -6,6 +6,7 @@ import type { HandoverChange } from '#review/diff/diff.ts';
 import type { Lookup } from './lookup.ts';
 
 interface Sides {
+  /** The base and the head. By ID, `sources` has their manifests, and `sides` their evaluated schedules. */
   readonly before: Lookup;
   readonly after: Lookup;
   /** No installation of Minutehand was found in the repository. */
@@ -25,6 +26,8 @@ export function handoverChange(
   const { kind } = entry;
   const wasHandedOver = old !== undefined && isHandedOver(kind, old);
   if (wasHandedOver) {
+    // Unlike `isHandedOver`, `handoverOf` accepts a mistyped scheduler name. The schedule then stays suspended, so its
+    // usual controller does not get it back.
     const isHandedBack = handoverOf(kind, fresh) === undefined;
     return isHandedBack ? { direction: 'back' } : undefined;
   }

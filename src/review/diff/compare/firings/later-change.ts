@@ -47,6 +47,7 @@ export function firstOnlyIn(own: Timing, other: Timing, after: Instant): Instant
     if (slot === undefined) return undefined;
     const isInOther = firstAfter(other, instant(slot - 1)) === slot;
     if (!isInOther) return slot;
+    // The edges that are ahead, or less than an hour ago. Within an hour of one, `skipTo` is not after the slot.
     const stopsBeforeEdges = edges.filter((edge) => edge + HOUR > slot).map((edge) => edge - HOUR);
     const skipTo = instant(Math.min(slot + DAY, ...stopsBeforeEdges));
     const isAfterFirstDay = slot > after + DAY;
@@ -56,7 +57,10 @@ export function firstOnlyIn(own: Timing, other: Timing, after: Instant): Instant
   return undefined;
 }
 
-/** Returns undefined unless a side has a calendar, and the slots after `until` differ. */
+/**
+ * Returns undefined unless a side has a calendar, and the slots after `until` differ.
+ * @param until the end of the forecast window
+ */
 export function laterChange(
   base: DiffedSchedule | undefined,
   head: DiffedSchedule | undefined,
@@ -64,13 +68,16 @@ export function laterChange(
 ): LaterChange | undefined {
   const old = activeTiming(base);
   const fresh = activeTiming(head);
-  if (old === undefined || fresh === undefined || old.resolved === fresh.resolved) return undefined;
+  if (old === undefined || fresh === undefined) return undefined;
+  // `resolved` is the text of all expressions and exclusions.
+  if (old.resolved === fresh.resolved) return undefined;
   if (old.calendar === undefined && fresh.calendar === undefined) return undefined;
   const removed = firstOnlyIn(old, fresh, until);
   const added = firstOnlyIn(fresh, old, until);
   const isRemovedFirst = removed !== undefined && (added === undefined || removed < added);
   const [slot, oppositeSlot] = isRemovedFirst ? [removed, added] : [added, removed];
   if (slot === undefined) return undefined;
+  // `before` and `after` count the base's and the head's slots in the year that begins with this slot.
   const from = instant(slot - 1);
   const to = instant(from + YEAR);
   return {

@@ -15,6 +15,7 @@ export function withNextSlot(metadata: Metadata, record: string | undefined): Me
   return { ...metadata, annotations: { [NEXT_SLOT_ANNOTATION]: record, ...metadata.annotations } };
 }
 
+/** The values that decide a schedule's slots, in a form that can be compared. */
 function calendarOf({ metadata: { annotations = {} }, spec }: KubeObject): Json {
   const parts = [
     annotations[CRON_ANNOTATION],
@@ -29,6 +30,7 @@ function calendarOf({ metadata: { annotations = {} }, spec }: KubeObject): Json 
  * A tick takes the time of a calendar's last edit from `managedFields`. If the change edits the calendar, the live
  * times there are those of older edits, so they are removed. Entries of a subresource, such as the status, keep
  * theirs.
+ * @param merged the object as it will be once the manifest is applied to `live`, the one in the cluster
  */
 export function withoutOutdatedEditTimes(merged: KubeObject, live: KubeObject): KubeObject {
   const { metadata } = merged;

@@ -16,9 +16,9 @@ const CLAIM_TYPE = /^(?:pvc|persistentVolumeClaim)$/;
 const EMPTY_DIR = /\.emptyDir(?:\.(?:enabled|medium|sizeLimit))?$/;
 /**
  * The end of a label, from its first key about storage: `persistence` in `app.persistence`. It stays the same if the
- * values move to a file or below another key.
+ * values move to a file or below another key. It has no `/`, so that a directory in a file's name cannot begin it.
  */
-const OWN_PART = /\w*(?:persist|storage|volume|pvc)[^/]*$/i;
+const STORAGE_SUFFIX = /\w*(?:persist|storage|volume|pvc)[^/]*$/i;
 
 /** `emptyDir: {}` would have no leaf, so it becomes `emptyDir: true`. */
 function withEmptyDirLeaves(value: Json): Json {
@@ -37,6 +37,7 @@ function blocksWith(leaves: readonly JsonLeaf[], ending: RegExp): readonly strin
   return found.map(({ label }) => label.replace(ending, ''));
 }
 
+/** The labels of the blocks whose key `type` has such a value, as in `persistence.data.type: pvc`. */
 function blocksOfType(leaves: readonly JsonLeaf[], type: RegExp): readonly string[] {
   const typed = leaves.filter(({ value }) => type.test(String(value)));
   return blocksWith(typed, /\.type$/);
@@ -62,6 +63,7 @@ function volumesIn(content: Json): Volumes {
   const isPersistent = (block: string): boolean =>
     !emptyDirs.includes(block) && !switchedOff.some((prefix) => `${block}.`.startsWith(prefix));
   const mounted = blocksWith(leaves, EXISTING_CLAIM).filter(isPersistent);
+  // `storageBlocks` finds the blocks that request a volume with a key such as `size`.
   const requested = new Set([...storageBlocks(leaves), ...blocksOfType(leaves, CLAIM_TYPE)]);
   const created = [...requested].filter((block) => isPersistent(block) && !mounted.includes(block));
   return { leaves, created, mounted, emptyDirs };
@@ -81,16 +83,16 @@ function isLost(block: string, before: Volumes, after: Volumes): boolean {
 /** The labels of the storage blocks that are removed, or get an `emptyDir` or an existing claim instead. */
 export function lostStorage(old: Json, fresh: Json): readonly string[] {
   const before = volumesIn(old);
-  const known = [...before.created, ...before.mounted];
-  if (known.length === 0) return [];
+  const oldBlocks = [...before.created, ...before.mounted];
+  if (oldBlocks.length === 0) return [];
   const after = volumesIn(fresh);
-  const ownPartOf = (block: string): string => OWN_PART.exec(block)?.[0] ?? block;
-  const added = [...after.created, ...after.mounted].filter((block) => !known.includes(block));
-  const addedByOwnPart = Map.groupBy(added, ownPartOf);
+  const suffixOf = (block: string): string => STORAGE_SUFFIX.exec(block)?.[0] ?? block;
+  const added = [...after.created, ...after.mounted].filter((block) => !oldBlocks.includes(block));
+  const addedBySuffix = Map.groupBy(added, suffixOf);
   const lost: string[] = [];
-  for (const block of known.filter((one) => isLost(one, before, after))) {
+  for (const block of oldBlocks.filter((one) => isLost(one, before, after))) {
     // `persistence` may only have moved to `app.persistence`. Each added block accounts for one that is gone.
-    const movedTo = addedByOwnPart.get(ownPartOf(block))?.pop();
+    const movedTo = addedBySuffix.get(suffixOf(block))?.pop();
     if (movedTo === undefined) lost.push(block);
   }
   return lost;

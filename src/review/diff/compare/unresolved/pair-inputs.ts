@@ -6,7 +6,7 @@
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { sameValue } from '#core/object/canonical.ts';
 
-/** The inputs of a repository also have the IDs of their owners. */
+/** With `--repo`, `lineage` has the IDs of the objects that deliver the input, such as a Flux Kustomization. */
 type Input = UnresolvedInput & { readonly lineage?: readonly string[] };
 type InputPair = readonly [before: Input | undefined, after: Input | undefined];
 
@@ -14,6 +14,7 @@ function hasSameOwners(old: Input, fresh: Input): boolean {
   return sameValue(old.lineage, fresh.lineage);
 }
 
+/** `reason` says why the input is unresolved. */
 function hasSameContent(old: Input, fresh: Input): boolean {
   return old.reason === fresh.reason && sameValue(old.content, fresh.content);
 }
@@ -27,8 +28,10 @@ function isUntouched(old: Input, fresh: Input): boolean {
  * If they were paired by position, a new application would shift the others.
  */
 export function pairInputs(before: readonly Input[], after: readonly Input[]): readonly InputPair[] {
+  // With at most one on each side, the shared ID is enough, however much else has changed.
   if (before.length <= 1 && after.length <= 1) return [[before[0], after[0]]];
   const unpaired = [...before];
+  // For each position in `after`, its input of the base.
   const partners = new Map<number, Input | undefined>();
   // The strictest test goes first, so that an edited input cannot take the partner of an untouched one.
   for (const isAlike of [isUntouched, hasSameOwners, hasSameContent])
