@@ -56,16 +56,26 @@ export interface LogPrinter {
   readonly isAtEnd: () => boolean;
 }
 
-/** The progress in the log of one attempt. */
+/**
+ * How far the log of an attempt has been read:
+ * - `ready`: no request has been sent yet, or the last one has failed and may be repeated.
+ * - `requesting`: a request is open.
+ * - `streamEnded`: a stream has ended without an error. Another request must show whether the log has more lines.
+ * - `finished`: no further request is sent.
+ * - `forbidden`: like `finished`, because the user may not read logs. This also stops the polling.
+ */
+type Phase = 'ready' | 'requesting' | 'streamEnded' | 'finished' | 'forbidden';
+
 interface Attempt {
-  readonly log: AttemptLog;
+  /**
+   * The attempt's log as the first poll found it, so its `isRunning` and `isPrevious` may be outdated. It is used only
+   * where no poll supplies a current one: after the container has restarted, and in `finish`.
+   */
+  readonly firstSeen: AttemptLog;
   readonly reader: LogReader;
-  /** `idle`: between two requests. `requesting`: a request is open. `finished`: another request would give no line. */
-  phase: 'idle' | 'requesting' | 'finished';
-  /** Settles when the latest request of `print` has ended. */
-  request: Promise<void>;
-  /** The result of the latest request that has ended. */
-  lastResult?: LogResult;
+  phase: Phase;
+  /** The latest request of `print`. Awaiting it waits for a stream in the background, and rethrows its error. */
+  latestRequest: Promise<void>;
 }
 
 /** The state that the functions of one printer share. */
@@ -92,17 +102,17 @@ function logText({ pod, container }: AttemptLog): string {
   return `the log of the container ${container} in the pod ${pod}`;
 }
 
-function problemText(attempt: AttemptLog, result: LogResult): string | undefined {
-  const log = logText(attempt);
+function problemText(log: AttemptLog, result: LogResult): string | undefined {
+  const subject = logText(log);
   switch (result.state) {
     case 'read':
       return undefined;
     case 'gone':
-      return `${log} no longer exists`;
+      return `${subject} no longer exists`;
     case 'forbidden':
-      return `${log} cannot be read without the permission to get pods/log: ${result.message}`;
+      return `${subject} cannot be read without the permission to get pods/log: ${result.message}`;
     case 'failed':
-      return `${log} could not be read to its end: ${result.message}`;
+      return `${subject} could not be read to its end: ${result.message}`;
   }
 }
 
@@ -132,13 +142,13 @@ function newAttempt(
     earlier: previous?.reader,
     emit,
   });
-  return { log, reader, phase: 'idle', request: Promise.resolve() };
+  return { firstSeen: log, reader, phase: 'ready', latestRequest: Promise.resolve() };
 }
 
-function reportProblem(state: PrinterState, log: AttemptLog, result: LogResult, follow: boolean): void {
+function reportProblem(state: PrinterState, log: AttemptLog, result: LogResult, isStream: boolean): void {
   const problem = problemText(log, result);
   if (problem === undefined || isCancelled(state)) return;
-  if (follow && result.state === 'failed') {
+  if (isStream && result.state === 'failed') {
     state.showNotice(notice(`${logText(log)} was interrupted, and is read again: ${result.message}`));
     return;
   }
@@ -146,32 +156,46 @@ function reportProblem(state: PrinterState, log: AttemptLog, result: LogResult, 
   state.showNotice(notice(problem, 'warning'));
 }
 
-/** Sends one request for the attempt's log. `follow` makes this request a stream. */
+function needsRequest({ phase }: Attempt): boolean {
+  return phase === 'ready' || phase === 'streamEnded';
+}
+
+function phaseAfter(result: LogResult, isStream: boolean, options: LogOptions): Phase {
+  switch (result.state) {
+    case 'read':
+      return isStream ? 'streamEnded' : 'finished';
+    case 'failed':
+      // Without --follow, each log gets only one request.
+      return options.follow ? 'ready' : 'finished';
+    case 'gone':
+      return 'finished';
+    case 'forbidden':
+      return 'forbidden';
+  }
+}
+
+/** Sends one request for the attempt's log. Only this function changes the attempt's phase. */
 async function sendRequest(
   state: PrinterState,
   attempt: Attempt,
   log: AttemptLog,
-  follow: boolean,
+  isStream: boolean,
 ): Promise<void> {
-  const wasReadToEnd = attempt.lastResult?.state === 'read';
+  const hadStreamEnded = attempt.phase === 'streamEnded';
   attempt.phase = 'requesting';
-  const result = await attempt.reader.read(log, follow);
-  attempt.lastResult = result;
-
-  const mayHaveMoreLines = result.state === 'failed' || (result.state === 'read' && follow);
-  // Without --follow, each log gets only one request.
-  attempt.phase = state.options.follow && mayHaveMoreLines ? 'idle' : 'finished';
-  if (attempt.phase === 'finished') await attempt.reader.close();
+  const result = await attempt.reader.read(log, isStream);
+  attempt.phase = phaseAfter(result, isStream, state.options);
+  if (!needsRequest(attempt)) await attempt.reader.close();
 
   // With ttlSecondsAfterFinished: 0, the pod is removed just after its log has ended. No line is lost then.
-  const wasRemovedAfterEnd = wasReadToEnd && result.state === 'gone';
-  if (!wasRemovedAfterEnd) reportProblem(state, log, result, follow);
+  const wasRemovedAfterEnd = hadStreamEnded && result.state === 'gone';
+  if (!wasRemovedAfterEnd) reportProblem(state, log, result, isStream);
 }
 
 /** Waits for the open request, and then sends a last one if the log may have more lines. */
 async function readRest(state: PrinterState, attempt: Attempt, log: AttemptLog): Promise<void> {
-  await attempt.request;
-  if (attempt.phase !== 'finished' && !isCancelled(state)) await sendRequest(state, attempt, log, false);
+  await attempt.latestRequest;
+  if (needsRequest(attempt) && !isCancelled(state)) await sendRequest(state, attempt, log, false);
   await attempt.reader.close();
 }
 
@@ -187,11 +211,12 @@ async function findOrStartAttempt(
 ): Promise<Attempt | undefined> {
   const id = `${log.pod} ${log.container}`;
   const known = state.attempts.get(id);
-  if (known?.log.restarts === log.restarts) return known;
+  if (known?.firstSeen.restarts === log.restarts) return known;
   // The container has restarted while a request is open. That request either ends soon, or was sent after the restart
   // and already streams the new attempt. Waiting for it could therefore block the other containers.
   if (known?.phase === 'requesting' && log.isRunning) return undefined;
-  if (known !== undefined) await readRest(state, known, { ...known.log, isPrevious: true });
+  // `log` is that of the new attempt. Kubernetes now serves the old one as the container's previous log.
+  if (known !== undefined) await readRest(state, known, { ...known.firstSeen, isPrevious: true });
   const attempt = newAttempt(state, log, label, tail, known);
   state.attempts.set(id, attempt);
   return attempt;
@@ -205,19 +230,19 @@ async function print(
 ): Promise<void> {
   const attempt = await findOrStartAttempt(state, log, label, tail);
   if (attempt === undefined) return;
-  // The lines of a container that has ended come before those of the next.
-  if (!log.isRunning) await attempt.request;
-  if (attempt.phase !== 'idle') return;
-  const follow = state.options.follow === true && log.isRunning;
-  attempt.request = sendRequest(state, attempt, log, follow);
+  // If the container has ended, its stream must end first, so that its lines come before those of the next container.
+  if (!log.isRunning) await attempt.latestRequest;
+  if (!needsRequest(attempt)) return;
+  const isStream = state.options.follow === true && log.isRunning;
+  attempt.latestRequest = sendRequest(state, attempt, log, isStream);
   // A stream runs in the background. If it throws, all requests stop, and `finish` throws the error.
-  if (follow) attempt.request.catch(() => state.cancel.abort());
-  else await attempt.request;
+  if (isStream) attempt.latestRequest.catch(() => state.cancel.abort());
+  else await attempt.latestRequest;
 }
 
 async function finish(state: PrinterState, waitMs: number): Promise<void> {
   const timer = setTimeout(() => state.cancel.abort(), waitMs);
-  const endings = [...state.attempts.values()].map((attempt) => readRest(state, attempt, attempt.log));
+  const endings = [...state.attempts.values()].map((attempt) => readRest(state, attempt, attempt.firstSeen));
   await Promise.all(endings).finally(() => clearTimeout(timer));
   if (state.firstMasked === undefined) return;
   const command = kubectlLogs(state.firstMasked);
@@ -225,7 +250,7 @@ async function finish(state: PrinterState, waitMs: number): Promise<void> {
 }
 
 function isAtEnd({ cancel, attempts }: PrinterState): boolean {
-  const isForbidden = [...attempts.values()].some(({ lastResult }) => lastResult?.state === 'forbidden');
+  const isForbidden = [...attempts.values()].some(({ phase }) => phase === 'forbidden');
   return cancel.signal.aborted || isForbidden;
 }
 

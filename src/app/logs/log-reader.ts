@@ -40,13 +40,16 @@ type LogPart = Pick<LogRequest, 'tailLines' | 'follow'>;
  * that was sent just after the restart has already printed lines of the new one, and a new cursor would repeat them.
  */
 function cursorAfter(earlier: LogReader | undefined): LogCursor {
-  return earlier?.cursor.resumeAt() === undefined ? logCursor() : earlier.cursor;
+  if (earlier === undefined) return logCursor();
+  const hasTimestamp = earlier.cursor.resumeAt() !== undefined;
+  return hasTimestamp ? earlier.cursor : logCursor();
 }
 
 /** What a reader remembers between its requests. */
 interface ReaderState {
   readonly options: LogReaderOptions;
   readonly cursor: LogCursor;
+  /** Masks the secrets in a line. It remembers the earlier lines, so it must get each line once, in order. */
   readonly mask: (line: string) => string;
   /** The value of `--tail`, until a request has fixed where the output starts. Later requests continue from the cursor. */
   pendingTail: number | undefined;
@@ -76,9 +79,10 @@ async function request(
   // The text after the last line end is an unfinished line of the container, or an error that the kubelet has appended.
   const rest = response.rest();
   const endsWithinLine = rest?.source === 'container';
-  // The start of the output is fixed by its first line, or by a response that shows an empty log. In an empty log, all
-  // later lines are new, so `--tail` must not cut them. A request for 0 lines is always empty, and so proves nothing.
-  const isLogEmpty = !cursor.hasLines() && !endsWithinLine && result.state === 'read' && part.tailLines !== 0;
+  // `--tail` is dropped once a line has been read, or the log has proved empty. If the log is empty at 03:00, all lines
+  // of 03:01 are new, and `--tail 10` must not cut them. A request for 0 lines is always empty, and so proves nothing.
+  const hasNoText = !cursor.hasLines() && !endsWithinLine;
+  const isLogEmpty = hasNoText && result.state === 'read' && part.tailLines !== 0;
   if (cursor.hasLines() || isLogEmpty) state.pendingTail = undefined;
 
   if (result.state !== 'read') {

@@ -82,13 +82,16 @@ async function findLatestRun(session: Session, { kind, source }: FoundSchedule):
     run.metadata.namespace === namespace && belongsTo(run, uid, 'controllerOrMark');
   const listing = await listType(session, kind.run, {
     namespaces: [namespace],
+    // The store adds no diagnostic for an incomplete list, because `whyUnread` reports it below.
     optional: true,
+    // The runs' managedFields are not needed.
     records: 'none',
     // Drops the other schedules' runs from each page, to save memory.
     reduce: (page) => page.filter(isOwn),
   });
   const readProblem = whyUnread(listing, namespace);
   if (readProblem !== undefined) return { whyNone: `its ${kind.run.kind}s cannot be read: ${readProblem}` };
+  // A store may ignore `reduce`, so `isOwn` is applied again.
   // An inert run is neither active nor a result, such as a BackupJob that was superseded by another.
   const runs = objectsIn(listing).filter((run) => isOwn(run) && kind.phaseOf(run) !== 'inert');
   const latest = oldestFirst(runs).at(-1);
@@ -170,6 +173,7 @@ export async function showLogs(call: Call<LogsOptions>, name: string): Promise<U
   if (tail !== undefined && !Number.isSafeInteger(tail))
     throw invalidOptions('`tail` must be a whole number');
   return withEvaluation(
+    // With --repo, `focus` selects the target that has a schedule of this name.
     { ...call, focus: ref.name },
     async (evaluation) => {
       const found = findStoredSchedule(evaluation, ref);

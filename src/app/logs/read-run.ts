@@ -12,7 +12,6 @@ import { workloadName } from '#core/kind/workload.ts';
 import { incompleteReason, type Listing } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
-import type { ResourceType } from '#core/object/resource.ts';
 import { JOB_NAME_LABEL, type RunPhase } from '#core/run/phase.ts';
 import { statusMessage } from '#health/status/causes.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
@@ -32,7 +31,8 @@ export interface RunState {
   /** Oldest first. */
   readonly pods: readonly KubeObject[];
   /** Why the list of pods could not be read in full. Undefined if it could. */
-  readonly unread: string | undefined;
+  readonly whyPodsUnread: string | undefined;
+  /** The run no longer exists. */
   readonly isDeleted: boolean;
   /** No further container will start. */
   readonly isOver: boolean;
@@ -44,39 +44,39 @@ export function whyUnread(listing: Listing, namespace: string): string | undefin
   return listing.state === 'read' ? incompleteReason(listing, namespace) : listing.reason;
 }
 
-function readNamed(session: Session, type: ResourceType, { metadata }: KubeObject, name = metadata.name) {
-  return lookUp(session, { type, namespace: metadata.namespace ?? '', name });
+/** A pod's owner decides, because an earlier Job may have had the same name. Without both UIDs, its label decides. */
+function isPodOfJob(pod: KubeObject, job: KubeObject | undefined, jobName: string): boolean {
+  const ownerUid = controllerOf(pod)?.uid;
+  if (job !== undefined && ownerUid !== undefined) return ownerUid === job.metadata.uid;
+  return pod.metadata.labels?.[JOB_NAME_LABEL] === jobName;
 }
 
 /**
- * Reads the run again, and falls back to `known` if that fails. It reads the pods last, so that they are complete if
+ * Reads the run again, and falls back to `lastRead` if that fails. It reads the pods last, so that they are complete if
  * the run is over.
  */
 export async function readRunState(
   session: Session,
   kind: ScheduleKind,
-  known: KubeObject,
+  lastRead: KubeObject,
 ): Promise<RunState> {
-  const read = await readNamed(session, kind.run, known);
-  const run = read.state === 'found' ? read.object : known;
-  const isDeleted = read.state === 'missing';
+  const { namespace = '', name } = lastRead.metadata;
+  const runRead = await lookUp(session, { type: kind.run, namespace, name });
+  const run = runRead.state === 'found' ? runRead.object : lastRead;
+  const isDeleted = runRead.state === 'missing';
   const jobName = workloadName(kind, run);
-  const jobRead = kind.run === JOB ? read : await readNamed(session, JOB, run, jobName);
+  const jobRead = kind.run === JOB ? runRead : await lookUp(session, { type: JOB, namespace, name: jobName });
   const job = jobRead.state === 'found' ? jobRead.object : undefined;
-  const { listing } = await readOrderPods(session, run);
-  const isOwn = (pod: KubeObject): boolean => {
-    const owner = controllerOf(pod)?.uid;
-    if (job !== undefined && owner !== undefined) return owner === job.metadata.uid;
-    return pod.metadata.labels?.[JOB_NAME_LABEL] === jobName;
-  };
+  const { listing: podListing } = await readOrderPods(session, run);
+  const pods = objectsIn(podListing).filter((pod) => isPodOfJob(pod, job, jobName));
   const hasEnded =
     FINAL_PHASES.includes(kind.phaseOf(run)) || (job !== undefined && FINAL_PHASES.includes(jobPhase(job)));
   return {
     run,
     jobName,
     job,
-    pods: oldestFirst(objectsIn(listing).filter(isOwn)),
-    unread: whyUnread(listing, run.metadata.namespace ?? ''),
+    pods: oldestFirst(pods),
+    whyPodsUnread: whyUnread(podListing, namespace),
     isDeleted,
     isOver: isDeleted || hasEnded,
   };
@@ -94,8 +94,8 @@ function stageText({ run, job, jobName, pods, isOver, isDeleted }: RunState): st
 
 /** Explains a run of which no container has started. */
 export async function whyNoLog(session: Session, state: RunState): Promise<string> {
-  const { run, jobName, pods, unread } = state;
-  if (unread !== undefined) return `its pods cannot be read: ${unread}`;
+  const { run, jobName, pods, whyPodsUnread } = state;
+  if (whyPodsUnread !== undefined) return `its pods cannot be read: ${whyPodsUnread}`;
   const events = objectsIn(await listWarnings(session, run.metadata.namespace ?? ''));
   const cause = jobCause(jobName, pods, events)?.text ?? statusMessage(run);
   return cause ? `${stageText(state)}: ${cause}` : stageText(state);

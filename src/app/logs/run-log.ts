@@ -93,8 +93,10 @@ function hasRunningContainer(pod: KubeObject): boolean {
 function awaitsContainer({ pods }: RunState): boolean {
   const latest = pods.at(-1);
   if (latest === undefined) return true;
-  const started = attemptLogs(latest).length;
-  const expectsContainer = isLivePod(latest) ? started < containerNames(latest.spec).length : started === 0;
+  const startedCount = attemptLogs(latest).length;
+  const containerCount = containerNames(latest.spec).length;
+  // A pod that is no longer live starts nothing more. If it never started a container, the wait is for its replacement.
+  const expectsContainer = isLivePod(latest) ? startedCount < containerCount : startedCount === 0;
   return expectsContainer && !pods.some(hasRunningContainer);
 }
 
@@ -108,8 +110,9 @@ async function printPod(
   for (const log of logsOf(pod, options)) {
     if (printer.isAtEnd()) return;
     const label = labelOf(log, pod, state, options);
-    if (state.pods.length > 1 && !label.startsWith(log.pod))
-      showOnce(notice(`the log of the pod ${log.pod}:`));
+    // Among several pods, a heading names the pod, unless the label of each line does.
+    const needsHeading = state.pods.length > 1 && !label.startsWith(log.pod);
+    if (needsHeading) showOnce(notice(`the log of the pod ${log.pod}:`));
     if (log.restarts > 0) showOnce(notice(restartText(log)));
     await printer.print(log, label, tail);
   }
@@ -137,6 +140,7 @@ async function whyNoLine(session: Session, { printer, options }: Viewer, state: 
   const { container } = options;
   if (container !== undefined && names.length > 0 && !names.includes(container))
     return `it has no container ${container}; choose one of ${listed(names, names.length)}`;
+  // Nothing was passed to the printer, so any container that has started is one that `--container` leaves out.
   const hasOtherContainerStarted = state.pods.some((pod) => attemptLogs(pod).length > 0);
   return hasOtherContainerStarted ? `its container ${container} has not started` : whyNoLog(session, state);
 }
@@ -152,29 +156,31 @@ export async function showRunLog(
   const showOnce = noticeWriter(session);
   const printer = logPrinter(session, options, showOnce);
   const viewer = { options, printer, showOnce, hidden: new Set<string>() };
-  const report = progressReporter(session);
-  const end = performance.now() + seconds * 1000;
-  const continues = ({ isOver }: RunState): boolean =>
+  const reportProgress = progressReporter(session);
+  const deadlineMs = performance.now() + seconds * 1000;
+  const needsAnotherPoll = ({ isOver }: RunState): boolean =>
     options.follow === true &&
     !isOver &&
     !printer.isAtEnd() &&
-    performance.now() < end &&
+    performance.now() < deadlineMs &&
     !session.ports.isStopped();
 
   let state = await readRunState(session, kind, run);
   hideEarlierPods(viewer, state);
   await printNewLogs(viewer, state, options.tail);
   // If the first list of pods fails, a permission is probably missing, so polling is useless. A later failure is retried.
-  const canFollow = state.unread === undefined;
-  while (canFollow && continues(state)) {
-    if (awaitsContainer(state)) await report(state.run);
+  const canFollow = state.whyPodsUnread === undefined;
+  while (canFollow && needsAnotherPoll(state)) {
+    if (awaitsContainer(state)) await reportProgress(state.run);
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     state = await readRunState(session, kind, state.run);
+    // `--tail` applies only to the first poll. A container that starts later is printed from its first line.
     await printNewLogs(viewer, state);
   }
   await printer.finish(state.isOver ? CLOSING_MS : 0);
 
   const reason = session.ports.isStopped() ? undefined : await whyNoLine(session, viewer, state);
+  // If the printer had problems, it has already shown them as warnings.
   if (reason !== undefined && printer.problems.length === 0)
     showOnce(notice(`${keyText(keyOf(run))} has no log: ${reason}`));
   return { run: state.run, reason };

@@ -22,12 +22,14 @@ export interface Overrides {
 }
 
 /**
- * Blocks during an exclusion, such as a freeze. The calendar's first and last date do not count, because a backfill
- * after the last date could never start.
+ * Blocks during an exclusion, such as a freeze. The time outside a calendar's first and last date is excluded too.
+ * `withoutLimits` removes those two dates, because otherwise a backfill after the last date could never start.
  */
 function assertNotExcluded({ decision }: Entry, now: Instant): void {
   const timing = timingOf(decision);
-  const hold = timing && exclusionHold(withoutLimits(timing), now);
+  if (timing === undefined) return;
+  // A hold is a reason to wait. Its text, `what`, names the exclusion and its end.
+  const hold = exclusionHold(withoutLimits(timing), now);
   if (hold !== undefined)
     throw new MinutehandError('Blocked', `${hold.what}: try again then, or use \`despiteExclusion\``);
 }
@@ -59,7 +61,10 @@ function assertNoMemberIsDue({ tick }: Evaluation, entry: Entry, slots: readonly
   }
 }
 
-/** @param slots those for which the backfill is about to create runs */
+/**
+ * @param entry the schedule to backfill, with what a tick would decide for it now
+ * @param slots those for which the backfill is about to create runs
+ */
 export function assertBackfillMayStart(
   evaluation: Evaluation,
   entry: Entry,

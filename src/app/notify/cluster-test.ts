@@ -104,7 +104,7 @@ export function unstartedTest(sinks: readonly SinkSettings[], error: string): Cl
   return { admitted: true, unstarted: true, sinks: sinks.map(({ name, type }) => ({ name, type, error })) };
 }
 
-/** A suffix for the Job's name, so that concurrent tests do not collide. `holder` identifies this process. */
+/** A suffix for the Job's name, so that concurrent tests do not collide. `ports.holder()` is this process's identity. */
 async function uniqueSuffix({ ports }: TestHost): Promise<string> {
   const processAndTime = `${await ports.holder()} ${ports.clock()}`;
   return fnv1a32(processAndTime);
@@ -120,7 +120,10 @@ function sinkFlagNames({ config }: FoundInstallation, sinks: readonly SinkSettin
   return testsAllSinks ? [] : names;
 }
 
-/** Sends the test message to `sinks`. It needs the installation's CronJob, and no Helm release. */
+/**
+ * Sends the test message to `sinks`. It copies the installation's CronJob, so it also works for an installation that
+ * was not made with Helm.
+ */
 export async function testInCluster(
   host: TestHost,
   installation: FoundInstallation,

@@ -48,6 +48,7 @@ function firstTickOf(leases: readonly KubeObject[], { history, now }: Session): 
   const times = [...leases, ...pages].flatMap((lease) => createdAt(lease) ?? []);
   if (times.length === 0) return undefined;
   const first = Math.min(...times);
+  // A time after `now`, as with an earlier --now, counts as unknown.
   return first <= now ? instant(first) : undefined;
 }
 
@@ -57,6 +58,7 @@ function firstTickOf(leases: readonly KubeObject[], { history, now }: Session): 
  */
 export async function readTicks(session: Session, shards: number | undefined): Promise<TickFacts> {
   const { ref, store, history, now } = session;
+  // Only ticks on a cluster have a Lease, and `history.lease` is its name. `stops` are the routine stops.
   if (ref.kind !== 'cluster' || history === undefined) return { lastTick: 'unrecorded', gaps: [], stops: [] };
   const count = shards ?? (await readShardCount(session, history.lease));
   const reads = await Promise.all(

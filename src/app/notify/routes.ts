@@ -36,7 +36,10 @@ function routesOf(notifications: Notifications): readonly Route[] {
   return (notifications?.sinks ?? []).map((sink) => routeOf(sink, notifications));
 }
 
-/** Whether the sink is a general one, and gets every alert of this namespace. */
+/**
+ * Whether the sink gets every alert of this namespace without a list of namespaces or a selector of its own. Such a
+ * sink still delivers the alerts while the namespace's own sink is down.
+ */
 export function isFallbackFor(namespace: string, sink: SinkSettings, notifications: Notifications): boolean {
   return !sink.namespaces && !sink.selector && getsNamespace(namespace, sink, notifications);
 }
@@ -47,13 +50,14 @@ export function isFallbackFor(namespace: string, sink: SinkSettings, notificatio
  */
 export type Audience = 'routed' | 'excluded' | 'none';
 
+/** Returns a function that tells whether any sink gets a schedule's alerts, and if not, whether that is intended. */
 export function audienceTest(notifications: Notifications): (schedule: Routable) => Audience {
   const routes = routesOf(notifications);
-  const settings = [notifications, ...(notifications?.sinks ?? [])];
-  const globs = settings.flatMap((one) => one?.excludeNamespaces ?? []);
+  const excludedBySinks = (notifications?.sinks ?? []).flatMap((sink) => sink.excludeNamespaces ?? []);
+  const excludedGlobs = [...(notifications?.excludeNamespaces ?? []), ...excludedBySinks];
   return (schedule) => {
     if (routes.some((route) => route(schedule))) return 'routed';
-    return matchesAny(globs, schedule.key.namespace) ? 'excluded' : 'none';
+    return matchesAny(excludedGlobs, schedule.key.namespace) ? 'excluded' : 'none';
   };
 }
 
@@ -61,13 +65,16 @@ export function toRoutable(schedule: KubeObject): Routable {
   return { key: keyOf(schedule), labels: schedule.metadata.labels ?? {} };
 }
 
-/** Returns a test for whether a sink of a follower also gets the alerts of its predecessor. A follower without a sink passes. */
+/**
+ * Returns a test for whether a sink of a follower also gets the alerts of its predecessor. If so, the predecessor's
+ * alert already tells why the follower waits. It is also true for a follower without a sink, which has nobody to tell.
+ */
 export function sharedSinkTest(
   notifications: Notifications,
 ): (follower: KubeObject, predecessor: KubeObject) => boolean {
   const routes = lazy(() => routesOf(notifications));
   return (follower, predecessor) => {
-    const own = routes().filter((route) => route(toRoutable(follower)));
-    return own.length === 0 || own.some((route) => route(toRoutable(predecessor)));
+    const followerRoutes = routes().filter((route) => route(toRoutable(follower)));
+    return followerRoutes.length === 0 || followerRoutes.some((route) => route(toRoutable(predecessor)));
   };
 }

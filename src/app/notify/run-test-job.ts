@@ -44,7 +44,10 @@ function containerName({ spec }: KubeObject): string {
   return scalarTextAt(spec, 'template', 'spec', 'containers', 0, 'name');
 }
 
-/** An injected sidecar can keep the pod running, so only this container counts. */
+/**
+ * The container's `terminated` state, or undefined until it has ended. The pod's phase would not do, because an
+ * injected sidecar can keep the pod running.
+ */
 function terminationOf(pod: KubeObject | undefined, container: string): Json | undefined {
   const status = itemsAt(pod?.status, 'containerStatuses').find((one) => textAt(one, 'name') === container);
   return fieldAt(status, 'state', 'terminated');
@@ -82,7 +85,9 @@ async function readProgress(store: OpenedStore, created: KubeObject): Promise<Pr
     const output = pod && (await readOutput(store, pod, container));
     return failed(cause?.text ?? (statusMessage(read.object) || 'its Job has failed'), output);
   }
+  // `blocked` without a pod means that the pod could not be created, for example because of a quota.
   if (pod === undefined && cause?.state === 'blocked') return { state: 'rejected', cause: cause.text };
+  // The Job was created without `suspend`, so something in the cluster, such as a queue, has set it.
   if (memberAt(read.object.spec, 'suspend') === true)
     return { state: 'rejected', cause: 'the cluster keeps its Job suspended' };
   return { state: 'pending', cause: cause?.text };
@@ -92,7 +97,7 @@ function reportDelay(report: CauseReporter, cause: string | undefined): void {
   if (cause !== undefined) report(cause, `the test message is delayed: ${cause}`);
 }
 
-/** Polls for up to `seconds`. A rejection can pass, so it becomes the outcome only after `ADMISSION_MS`. */
+/** Polls for up to `seconds`. A rejection can be temporary, so it becomes the outcome only after `ADMISSION_MS`. */
 async function awaitOutcome(
   { ports, store }: TestHost,
   job: KubeObject,
@@ -105,10 +110,10 @@ async function awaitOutcome(
     if (progress.state === 'succeeded' || progress.state === 'failed') return progress;
     if (ports.isStopped()) return failed('the command was interrupted before the result was known');
     const waitedMs = performance.now() - start;
-    const isLate = waitedMs >= seconds * 1000;
-    const isAdmissionOver = isLate || waitedMs >= ADMISSION_MS;
+    const isTimeUp = waitedMs >= seconds * 1000;
+    const isAdmissionOver = isTimeUp || waitedMs >= ADMISSION_MS;
     if (progress.state === 'rejected' && isAdmissionOver) return progress;
-    if (isLate) return failed(progress.cause ?? `its pod has not ended within ${spanText(seconds)}`);
+    if (isTimeUp) return failed(progress.cause ?? `its pod has not ended within ${spanText(seconds)}`);
     if (progress.state === 'pending') reportDelay(report, progress.cause);
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }

@@ -85,6 +85,7 @@ function chatSinks(
   if (chats.length > 0) return sinksNamed(chats, sink);
   const onlyPrints = dryRun !== undefined && sink === undefined;
   if (onlyPrints) return [];
+  // The user has passed no configuration file, so the sinks that are meant are those of the cluster's installation.
   if (installation.state === 'found' && !hasConfig) {
     const { namespace } = keyOf(installation.configMap.object);
     const command = shell`minutehand run cronjob/minutehand-summary -n ${namespace}`;
@@ -126,7 +127,7 @@ function scheduleWeeks(
   });
 }
 
-/** A summary is sent like an alert, but has a report instead of events. */
+/** A summary is sent like an alert, but has a report instead of events. The fields about events stay empty. */
 function notificationOf(week: Week, cluster: string | undefined): Notification {
   return { now: week.now, cluster, report: weekReport(week), events: [], untracked: 0, wasTruncated: false };
 }

@@ -40,6 +40,7 @@ export function testCommand({ cluster, namespace, names }: TestTarget): string {
  */
 function helmAdvice({ configMap, installer }: FoundInstallation): readonly string[] {
   const { namespace, labels = {} } = configMap.object.metadata;
+  // The plain manifests of `install --export` have no release to test.
   if (installer === 'export' || labels['app.kubernetes.io/managed-by'] !== 'Helm') return [];
   const command = shell`helm test ${labels['app.kubernetes.io/instance']} -n ${namespace} --logs`;
   return [`for a Helm release, this also tests all sinks: ${command}`];
@@ -65,6 +66,7 @@ interface InstalledSinks {
   readonly sinks: readonly SinkSettings[];
 }
 
+/** Without a usable kubeconfig, the user may have meant a local test, so that error also says how to run one. */
 async function openCluster(ports: Ports, cluster: ClusterStoreRef): Promise<OpenedStore> {
   try {
     return await connectCluster(ports, cluster, {}, NO_CONFIG);
@@ -74,6 +76,7 @@ async function openCluster(ports: Ports, cluster: ClusterStoreRef): Promise<Open
   }
 }
 
+/** Finds the installation and the sinks to test, calls `use` with them, and closes the connection to the cluster. */
 async function withInstalledSinks<R>(
   ports: Ports,
   { cluster, namespace, names }: TestTarget,
@@ -86,7 +89,7 @@ async function withInstalledSinks<R>(
         ? findInstallation(ports, store, undefined)
         : findInstallationIn(ports, store, namespace);
     const installation = requireOneInstallation(await finding);
-    // A tenant sees only what the chart publishes for its namespace.
+    // A tenant cannot read the installation, and sees only what the chart publishes in a namespace.
     if (installation.tenant)
       throw invalidOptions("you may not read the installation's sinks; ask an administrator to test them");
     const all = installation.config.notifications?.sinks ?? [];

@@ -14,17 +14,19 @@ const DEADLINE_MARGIN_SECONDS = 10;
 export interface TestJobOptions {
   /** Makes the Job's name unique. */
   readonly suffix: string;
-  /** Empty means all sinks. */
+  /** The names of the sinks to test. Empty means all sinks. */
   readonly names: readonly string[];
   readonly waitSeconds: number;
 }
 
+/** The tick's container, with the arguments of `notify test` instead of its own. */
 function testContainer(cronJob: KubeObject, names: readonly string[]): JsonObject | undefined {
   const tick = asObject(tickContainer(cronJob));
   const { config } = parseSettingFlags(scalarTextsAt(tick, 'args'));
   // A wrapper script in `command` could ignore the new arguments, and run a real tick.
   if (!takesArguments(tick) || typeof config !== 'string') return undefined;
   const args = ['notify', 'test', '--config', config, ...names.flatMap((name) => ['--sink', name])];
+  // This policy copies the end of the output into the pod's status, for a user who cannot read the log.
   return { ...tick, args, terminationMessagePolicy: 'FallbackToLogsOnError' };
 }
 
@@ -37,10 +39,11 @@ export function testJobOf(cronJob: KubeObject, options: TestJobOptions): KubeObj
   if (container === undefined) return undefined;
   const jobTemplate = objectAt(cronJob.spec, 'jobTemplate');
   const template = objectAt(jobTemplate, 'spec', 'template');
-  // A first pull of the image can exceed the deadline of a tick's pod.
+  // This replaces the deadline of a tick's pod, which a first pull of the image can exceed.
   const activeDeadlineSeconds = Math.ceil(options.waitSeconds) + DEADLINE_MARGIN_SECONDS;
   const pod = {
     ...objectAt(template, 'spec'),
+    // The tick's container is the first one.
     containers: itemsAt(template, 'spec', 'containers').with(0, container),
     restartPolicy: 'Never',
     activeDeadlineSeconds,

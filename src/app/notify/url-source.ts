@@ -13,7 +13,7 @@ export interface SecretKey {
   readonly key: string;
 }
 
-/** The entry of the container's `env` that the sink names. */
+/** The entry of the container's `env` that the sink names. If a name is repeated, Kubernetes uses the last entry. */
 export function urlVariable({ urlEnv }: SinkSettings, cronJob: KubeObject | undefined): Json | undefined {
   return itemsAt(tickContainer(cronJob), 'env').findLast((one) => textAt(one, 'name') === urlEnv);
 }
@@ -27,16 +27,17 @@ function secretOfVariable(variable: Json | undefined): SecretKey | undefined {
 /** For the path /secrets/url, finds the Secret that is mounted at /secrets, and the key that becomes the file `url`. */
 function secretOfFile(path: string, cronJob: KubeObject | undefined): SecretKey | undefined {
   const slash = path.lastIndexOf('/');
-  const dir = path.slice(0, slash);
-  const base = path.slice(slash + 1);
+  const directory = path.slice(0, slash);
+  const fileName = path.slice(slash + 1);
   const mount = itemsAt(tickContainer(cronJob), 'volumeMounts').find(
-    (one) => textAt(one, 'mountPath') === dir,
+    (one) => textAt(one, 'mountPath') === directory,
   );
   const volumes = itemsAt(cronJob?.spec, ...POD_SPEC, 'volumes');
   const volume = volumes.find((one) => textAt(one, 'name') === textAt(mount, 'name'));
   const name = textAt(volume, 'secret', 'secretName');
-  const renamed = itemsAt(volume, 'secret', 'items').find((one) => textAt(one, 'path') === base);
-  return name === undefined ? undefined : { name, key: textAt(renamed, 'key') ?? base };
+  // Each file is named after its key, unless `items` gives the key another path.
+  const renamed = itemsAt(volume, 'secret', 'items').find((one) => textAt(one, 'path') === fileName);
+  return name === undefined ? undefined : { name, key: textAt(renamed, 'key') ?? fileName };
 }
 
 /** Undefined if the URL has another source, or none. */

@@ -20,6 +20,7 @@ const AFTER_GAP_SECONDS = 10 * MINUTE + TICK_SECONDS;
  * recent long gap, it is the minutes that were missed just before this tick.
  */
 function minutesWithoutTicks({ lag, reconciliation }: TickResult): MinuteRange | undefined {
+  // `lag` is what the ticks' Lease shows of the earlier ticks. A gap's `to` is the minute in which they resumed.
   const gap = lag?.gaps?.at(-1);
   const isRecent = gap !== undefined && reconciliation.changeSet.now - gap.to <= AFTER_GAP_SECONDS;
   return isRecent ? { first: gap.from, last: instant(gap.to - MINUTE) } : lag?.missed;
@@ -32,11 +33,12 @@ export function appliedVerdicts(result: TickResult): ReadonlyMap<string, Applied
   const { outcome, reconciliation } = result;
   const withoutTicks = minutesWithoutTicks(result);
   const written = outcome.report.schedules.map(({ schedule: { key }, verdict }) => ({ key, verdict }));
-  // An outage also explains the slots of a schedule for which the tick writes nothing, such as a paused one.
-  // The planned verdicts come first, so that in the Map a written one, which says what really happened, replaces them.
-  const verdicts = withoutTicks
-    ? [...reconciliation.changeSet.schedules, ...written]
-    : written.filter(({ verdict }) => verdict.slot !== undefined);
+  const planned = reconciliation.changeSet.schedules;
+  const writtenWithSlot = written.filter(({ verdict }) => verdict.slot !== undefined);
+  // Usually only a verdict about a slot matters. After minutes without ticks, all schedules are included, because the
+  // outage also explains the slots of one for which the tick writes nothing, such as a paused one. The written verdicts
+  // say what really happened, so they come last and replace the planned ones in the Map.
+  const verdicts = withoutTicks ? [...planned, ...written] : writtenWithSlot;
   return new Map(
     verdicts.map(({ key, verdict }) => {
       const started = decidedEntry(reconciliation, key)?.runs.map(({ slot }) => slot) ?? [];

@@ -2,8 +2,8 @@
  * One pass of a tick: check a decision, and apply its changes. The self-check is a second look at the planned changes,
  * which drops the unsafe ones.
  *
- * Every tick has a main pass, which starts the due runs. A follow-up pass and a sweep (sweep-pass.ts) may come after
- * it, through `runLaterPass`.
+ * Every tick has a main pass, which starts the due runs. Two more may come after it, through `runLaterPass`: a
+ * follow-up, which gives each new BackupJob its Job, and a sweep (sweep-pass.ts), which deletes old objects.
  */
 
 import { applyChangeSet } from '#app/apply/apply.ts';
@@ -29,7 +29,11 @@ export type ApplyOptions = Optional<{
   toleratesRejections: boolean;
   /** The same for an admission webhook that is down in only one namespace. */
   toleratesNamespaceOutage: boolean;
-  /** Removes the health conditions that earlier ticks wrote, and fails if a schedule lacks a permission. */
+  /**
+   * Whether the tick has neither health checks nor notifications. If true, run-tick.ts removes the health conditions
+   * that earlier ticks wrote. If false, a schedule's missing permission can be left to an alert (withheld-writes.ts).
+   * If it is not set, neither happens.
+   */
   isHealthOff: boolean;
 }>;
 
@@ -48,7 +52,8 @@ type PassCallbacks = Optional<{
 }>;
 
 /**
- * Drops the changes that fail the self-check. A saved plan must be applied as it was reviewed, so it throws instead.
+ * Drops the changes that fail the self-check. A saved plan is the output of an earlier `plan`, and must be applied as
+ * it was reviewed, so for it this throws instead. It also throws if the self-check leaves no usable change set.
  */
 export function checkPass(evaluation: Evaluation): CheckedPass {
   const { tick, input, saved } = evaluation;
@@ -67,17 +72,18 @@ export async function applyPass(
   checked: CheckedPass,
   callbacks: PassCallbacks = {},
 ): Promise<AppliedPass> {
-  const { lease, isolation, isHealthOff = true } = options;
+  const { lease, isolation } = options;
+  const hasHealth = options.isHealthOff === false;
   const { toleratesRejections = false, toleratesNamespaceOutage = false } = options;
   await lease?.renewIfDue();
   const report = await applyChangeSet(store, checked.tick.reconciliation, {
     ...limits,
     ...callbacks,
-    isWithheld: withheldWrites(checked, !isHealthOff),
+    isWithheld: withheldWrites(checked, hasHealth),
     toleratesRejections,
     toleratesNamespaceOutage,
-    // The budget of a rejected write can go to a write that was deferred. That write is outside the change set, so it
-    // is allowed only if this is no saved plan, and the self-check has found nothing.
+    // If the budget allows 10 creates and one is rejected, an 11th that had to wait can take its place. That create is
+    // outside the checked change set, so this is allowed only without a saved plan, and after a clean self-check.
     reuseBudget: !checked.saved && checked.passedSelfCheck,
     isolation,
   });

@@ -10,7 +10,7 @@
 import type { HistoryUpdates } from '#app/history/save-history.ts';
 import { NO_INPUT } from '#app/load/input.ts';
 import type { Session } from '#app/load/session.ts';
-import { planTickChecks } from '#app/next-run/tick-checks.ts';
+import { planTickChecks, type TickChecks } from '#app/next-run/tick-checks.ts';
 import { scheduleOnlyTickOptions } from '#app/query/find-schedule.ts';
 import { readHealth } from '#app/query/read-health.ts';
 import { decidedEntries } from '#core/forecast/entries.ts';
@@ -38,6 +38,7 @@ export interface TickHealth {
   readonly warnings: readonly Diagnostic[];
   /** The run histories to store or delete. */
   readonly updates: HistoryUpdates;
+  /** The changes of the conditions that show the health on the schedules themselves. */
   readonly conditions?: readonly ConditionUpdate[];
 }
 
@@ -83,7 +84,7 @@ interface ScheduleReading {
   /** The forecast-only kinds that were read too. */
   readonly forecasts: Session['forecastKinds'];
   /** The checks of whether each schedule's next run can start. */
-  readonly checks: Awaited<ReturnType<typeof planTickChecks>>;
+  readonly checks: TickChecks;
   /** The schedules that were left out of `reread`, because nothing has changed since they were last healthy. */
   readonly stillHealthy: readonly ScheduleHealth[];
 }
@@ -93,37 +94,54 @@ function startsHistory({ history }: Session): boolean {
   return history?.pages !== undefined;
 }
 
-async function readSchedules(request: HealthRequest): Promise<ScheduleReading> {
-  const { session, shard, applied, isShortOfTime } = request;
-  const { history } = session;
-  const isCluster = session.origin === 'cluster';
-  // In a state directory, listing a forecast-only kind would store it. On a cluster, only the first shard reports them.
+/**
+ * The forecast-only kinds whose health this tick reads. On a cluster, only the first shard reads them, so that each is
+ * reported once. A tick on local manifests (`-f`) reads none: listing a kind there also writes its manifests to the
+ * state directory, and a tick must not write objects of these kinds.
+ */
+function forecastKindsToRead({ session, shard }: HealthRequest): Session['forecastKinds'] {
   const isFirstShard = shard === undefined || shard.index === 0;
-  const forecasts = isCluster && isFirstShard ? session.forecastKinds : [];
+  return session.origin === 'cluster' && isFirstShard ? session.forecastKinds : [];
+}
 
-  // The checks of the next runs make their own requests, which overlap with the lists of schedules to save time.
-  const checking = planTickChecks(session, decidedEntries(applied.reconciliation), dependsOnlyOnRuns);
-  const stillHealthy: ScheduleHealth[] = [];
+/** Makes the second decision, without the schedules that are still healthy. It returns their rows separately. */
+async function rereadChanged(
+  { session, shard, applied, isShortOfTime }: HealthRequest,
+  forecasts: Session['forecastKinds'],
+  checking: Promise<TickChecks>,
+): Promise<Pick<ScheduleReading, 'reread' | 'stillHealthy'>> {
+  const { history } = session;
+  let skipped: ReadonlyMap<KubeObject, ScheduleHealth> = new Map();
 
-  /** Called once the schedules are listed. The runs of those that it returns are not read. */
+  /** `decideTick` awaits this once, after it has listed the schedules. `skipped` does not change after that. */
   async function skipStillHealthy(listed: Observed): Promise<SkippedSchedules> {
+    // A schedule whose next run may not start is not skipped.
     const { hasProblem } = await checking;
-    if (history === undefined || !isCluster) return new Map();
-    const found = findStillHealthy(applied, history, listed, hasProblem);
-    for (const row of found.values()) stillHealthy.push(row);
-    return found;
+    if (history !== undefined && session.origin === 'cluster')
+      skipped = findStillHealthy(applied, history, listed, hasProblem);
+    return skipped;
   }
 
-  const rereading = decideTick(session.store, {
+  const reread = await decideTick(session.store, {
     ...session,
     ...scheduleOnlyTickOptions(session),
+    // A new history needs more runs than the latest ones, which suffice for health.
     reading: startsHistory(session) ? 'history' : 'health',
     shard,
     forecasts,
     afterTick: { finishedRuns: finishedRunsOf(applied), isShortOfTime },
     skip: skipStillHealthy,
   });
-  const [checks, reread] = await Promise.all([checking, rereading]);
+  return { reread, stillHealthy: [...skipped.values()] };
+}
+
+async function readSchedules(request: HealthRequest): Promise<ScheduleReading> {
+  const { session, applied } = request;
+  const forecasts = forecastKindsToRead(request);
+  // Both steps send requests, so they overlap to save time. `dependsOnlyOnRuns` selects the kinds that can be skipped.
+  const checking = planTickChecks(session, decidedEntries(applied.reconciliation), dependsOnlyOnRuns);
+  const rereading = rereadChanged(request, forecasts, checking);
+  const [checks, { reread, stillHealthy }] = await Promise.all([checking, rereading]);
   return { reread, forecasts, checks, stillHealthy };
 }
 
@@ -147,10 +165,15 @@ export async function healthAfterTick(request: HealthRequest): Promise<TickHealt
   const { session, applied, readingMs } = request;
   const schedules = await readSchedules(request);
   const { reread, checks, stillHealthy } = schedules;
+  // `NO_INPUT` stands for no manifest files. It leaves out the diagnostics of those files, which the tick has reported.
   const changeSet = wholeChangeSet(reread, NO_INPUT);
 
-  // A node that does not answer must leave time for the rest of the reading.
-  const logOptions = { isConfigured: true, leftMs: () => readingMs() / 2 };
+  const logOptions = {
+    // The user has turned on `telemetry.podLogs`, so a missing permission to read logs gets a note.
+    isConfigured: true,
+    // The logs get only half of the time, so that a node that does not answer leaves some for the rest of the reading.
+    leftMs: () => readingMs() / 2,
+  };
   const reading = await readHealth(session, reread, changeSet, {
     startsHistory: startsHistory(session),
     applied: appliedVerdicts(applied),

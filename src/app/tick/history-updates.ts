@@ -19,6 +19,7 @@ function isDeleted(id: string, { observed }: Tick, existing: ReadonlyMap<string,
   // The cluster no longer has the schedule's type.
   if (listing?.state === 'absent') return true;
   if (listing?.state !== 'read') return false;
+  // The schedule may be in a namespace that could not be listed, or among the objects that could not be parsed.
   const coversNamespace = incompleteReason(listing, key.namespace) === undefined;
   const hasUnreadableObjects = Boolean(listing.unreadable?.length);
   return coversNamespace && !hasUnreadableObjects;
@@ -35,8 +36,9 @@ export function deletedHistories(
 ): HistoryUpdates {
   // These schedules exist, but this tick does not handle them.
   const unselected = new Set(tick.leftOut.map(keyId));
-  const stored = [...(history?.homes.keys() ?? [])];
-  const deleted = stored.filter((id) => !unselected.has(id) && isDeleted(id, tick, existing));
+  // `homes` maps each schedule with a stored history to its page.
+  const storedIds = [...(history?.homes.keys() ?? [])];
+  const deleted = storedIds.filter((id) => !unselected.has(id) && isDeleted(id, tick, existing));
   return new Map(deleted.map((id) => [id, undefined]));
 }
 

@@ -25,12 +25,11 @@ export async function listOrdersFirst(
 ): Promise<Observed> {
   // `beside` has the types of a driver's workloads.
   const workloads = drivers.flatMap(({ beside }) => beside);
-  const { early = [], late = [] } = Object.groupBy(types, (type) =>
-    isAmong(workloads, type) ? 'late' : 'early',
-  );
-  const first = await list(early);
-  const last = await list(late);
-  const listed = new Map([...first, ...last]);
+  const workloadTypes = types.filter((type) => isAmong(workloads, type));
+  const otherTypes = types.filter((type) => !isAmong(workloads, type));
+  const otherLists = await list(otherTypes);
+  const workloadLists = await list(workloadTypes);
+  const listed = new Map([...otherLists, ...workloadLists]);
   return new Map(types.map((type) => [typeId(type), listingOf(listed, type)]));
 }
 
@@ -54,15 +53,18 @@ function hasChangedOrder(driver: Driver, earlier: Observed, later: Observed): bo
  * The types of workloads that must be listed again, because they were listed before a new order. A tick reads in
  * stages. With managed Jobs, the first stage lists all Jobs, and the second can then read a BackupJob that another
  * tick has started in between.
+ * @param firstStage the lists of the first stage
+ * @param withOrders the same lists, with the orders that the second stage has read
  */
 export function outdatedWorkloads(
   readers: KindsAndDrivers,
   firstStage: Observed,
   withOrders: Observed,
 ): readonly ResourceType[] {
-  const listed = firstStageTypes(readers);
+  const typesListedFirst = firstStageTypes(readers);
   return readers.drivers.flatMap((driver) => {
-    const workloads = driver.beside.filter((type) => isAmong(listed, type));
-    return workloads.length > 0 && hasChangedOrder(driver, firstStage, withOrders) ? workloads : [];
+    const workloads = driver.beside.filter((type) => isAmong(typesListedFirst, type));
+    if (workloads.length === 0) return [];
+    return hasChangedOrder(driver, firstStage, withOrders) ? workloads : [];
   });
 }

@@ -12,7 +12,10 @@ import type { Session } from '#app/load/session.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 
-/** Roles of earlier releases do not allow the history, so a missing permission is only a note. */
+/**
+ * A missing permission is only a note, because the RBAC roles of earlier releases do not allow the history's Leases.
+ * The history has up to 32 pages, numbered from 0 to 31.
+ */
 function historyProblem(
   what: string,
   isDenied: boolean | undefined,
@@ -36,6 +39,7 @@ export async function storeHistory(
   const { problem: readProblem, lease } = history;
   // Shards would overwrite each other's copies, so the first one writes them all.
   const isFirstShard = shard === undefined || shard.index === 0;
+  // A history that was not read in full is not copied, because the copies would lose entries.
   const shouldCopy = session.config.telemetry?.tenantHistory && isFirstShard && !readProblem;
   const copyFailure = shouldCopy && (await copyHistory(session, history, updates));
   const problems: Diagnostic[] = [];

@@ -1,6 +1,7 @@
 /**
- * The sweep is a late pass of a tick that only deletes. It cleans up the namespaces whose lists of runs are too long
- * to read before the due runs start.
+ * The sweep is the last pass of a tick, and deletes old runs and Backups. If a namespace has very many of them, the
+ * main pass does not read them all, because that would delay the due runs. About once an hour, it hands such a
+ * namespace to the sweep instead. run-tick.ts calls `sweep` after the due runs have started.
  */
 
 import type { Session } from '#app/load/session.ts';
@@ -21,16 +22,18 @@ function sweepSession(
   isCancelled: () => boolean,
 ): Session {
   const { kinds, settings } = session;
-  // Only a driver that stores results, such as Backups, has something to sweep.
+  // `archives` has the types in which a driver stores its results, such as Backups. Other drivers have nothing to sweep.
   const drivers = session.drivers.filter(({ archives }) => archives !== undefined);
-  const types = [...kinds.map(({ resource }) => resource), ...drivers.flatMap(({ orders }) => orders)];
+  const scheduleTypes = kinds.map(({ resource }) => resource);
+  const orderTypes = drivers.flatMap(({ orders }) => orders);
   // The empty name stands for all namespaces.
   const isClusterWide = swept.has('');
   const namespaces = isClusterWide ? undefined : [...swept].sort();
+  // The schedules and orders are listed only in these namespaces. The lists of other types are not limited here.
+  const reads = { isCancelled, sweep: { types: [...scheduleTypes, ...orderTypes], namespaces } };
   const { maxDeletes } = settings;
   const unusedBudget =
     maxDeletes === undefined ? {} : { maxDeletes: Math.max(0, maxDeletes - countDeletes(mainPass)) };
-  const reads = { isCancelled, sweep: { types, namespaces } };
   return {
     ...session,
     drivers,
@@ -52,7 +55,9 @@ export async function sweep(
   const { request, limits } = context;
   if (namespaces.size === 0 || limits.isStopped() || limits.isOutOfTime()) return undefined;
   return runLaterPass(context, async () => {
-    const swept = await evaluate(sweepSession(session, namespaces, mainPass, limits.isOutOfTime), request);
-    return limits.isOutOfTime() ? undefined : swept;
+    const decided = await evaluate(sweepSession(session, namespaces, mainPass, limits.isOutOfTime), request);
+    // If the time has run out meanwhile, the decision is discarded. No time is left for its deletes, and a list that
+    // was cancelled would be reported as unreadable.
+    return limits.isOutOfTime() ? undefined : decided;
   });
 }

@@ -37,6 +37,8 @@ export function withheldWrites(evaluation: Evaluation, hasHealth: boolean): Appl
   const readScheduler = lazy(() => readOwnScheduler(evaluation));
   const isAlertedOrMuted = alertedOrMutedTest(evaluation);
   return async (owner, applied) => {
+    // `applied` has the results of the owner's writes. Each failure must come from Minutehand's own RBAC roles or
+    // admission policies, and not from a quota or an outage.
     if (!isOnlyRejected(applied, isOwnFault)) return false;
     // Only a schedule has an entry. Any other owner is an order.
     const entry = evaluation.tick.reconciliation.entries.get(keyId(owner));
@@ -46,9 +48,13 @@ export function withheldWrites(evaluation: Evaluation, hasHealth: boolean): Appl
     }
     // The scheduler is this installation, with the handovers and namespaces that it permits.
     const scheduler = await readScheduler();
+    // First case: the schedule was handed over, but the installation permits no handover of its kind. The entry of a
+    // forecast-only kind has no decision.
     if (entry?.decision && forbidsHandover({ kind: entry.kind, object: entry.schedule.object }, scheduler))
       return true;
-    // For an order, only a refused Job counts. A managed Job has no health, so its refused pod must still fail the tick.
+    // Second case: the namespace is outside `workloadNamespaces`. For a schedule, a refused write of a Job, CronJob or
+    // pod counts. For an order, only that of a Job does: no alert covers a managed Job, so its refused pod must fail the
+    // tick.
     const lacksPermission = entry === undefined ? lacksJobPermission : lacksWorkloadPermission;
     return forbidsJobsIn(owner.namespace, scheduler) && isOnlyRejected(applied, lacksPermission);
   };

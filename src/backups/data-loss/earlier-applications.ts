@@ -18,8 +18,8 @@ import { BY_SIZE } from './comparisons.ts';
 import { comparedBackups, type DataLoss, type LossContext, lossesBy } from './data-losses.ts';
 
 /**
- * Returns the Plan's earlier Backups of other applications, newest first. The last one alone would not be enough: if an
- * emptied application is renamed again, the loss is between two older Backups.
+ * Returns the Plan's earlier Backups of other applications, newest first. The newest alone would not be enough: if
+ * `db` became the empty `db-2` and then `db-3`, the loss is between the Backups of `db` and `db-2`.
  * @param backups of one Plan and application, newest first
  */
 export function backupsBeforeRename(
@@ -30,13 +30,16 @@ export function backupsBeforeRename(
   if (newest?.plan === undefined) return [];
   // The set is only for speed: most Plans were never renamed, and a lookup is cheaper than comparing applications.
   const own = new Set(backups.map(({ object }) => object));
-  const known = knownBackupsOf(referents, newest.key.namespace, newest.plan);
-  const others = known.filter((one) => !own.has(one) && !isOfSameApplication(one, newest.object));
+  const allOfPlan = knownBackupsOf(referents, newest.key.namespace, newest.plan);
+  const others = allOfPlan.filter((one) => !own.has(one) && !isOfSameApplication(one, newest.object));
   const ready = readyBackups(others, referents, now);
   return ready.filter((one) => one.takenAt < newest.takenAt && isOfSameEngine(one, newest));
 }
 
-/** The Backups whose sizes are compared across renames, newest first. */
+/**
+ * The Backups whose sizes are compared across renames, newest first. `comparedBackups` leaves out those that were taken
+ * to undo a restore, and those of another cluster that wrote to the bucket at the same time.
+ */
 export function seriesAcrossRenames(
   backups: readonly ReadyBackup[],
   beforeRename: readonly ReadyBackup[],

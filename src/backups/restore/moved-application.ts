@@ -19,14 +19,16 @@ export function targetArgument({ apiGroup, kind, name }: Application): string {
  * not assign that owner. An exact restore then fails, and a merge gives the tables to `app`.
  */
 export function parametersForMove(
-  { application, strategy, object }: RestorePoint,
+  { application: source, strategy, object }: RestorePoint,
   target: Application,
 ): Parameters {
   const { engine, isShipped } = engineOf(strategy.name, recordedParameters(object), 'restore');
-  const isWorkload = target.apiGroup === 'apps';
-  const isSameKind = target.apiGroup === application.group && target.kind === application.kind;
   // A shipped strategy is one that comes with Minutehand.
   const isShippedPostgres = engine === 'postgres' && isShipped;
-  const hasOtherRoles = !isWorkload && !isSameKind;
+  // A target outside the group `apps`, which has StatefulSets and Deployments, is taken for an operator or a service.
+  const isOperatorOrService = target.apiGroup !== 'apps';
+  // Between two applications of one operator, the roles are assumed to match.
+  const isSameKind = target.apiGroup === source.group && target.kind === source.kind;
+  const hasOtherRoles = isOperatorOrService && !isSameKind;
   return isShippedPostgres && hasOtherRoles ? { restoreMode: 'merge' } : {};
 }

@@ -23,6 +23,7 @@ function planOf({ key, plan = '' }: RestorePoint, referents: Referents): KubeObj
   return found.state === 'found' ? found.object : undefined;
 }
 
+/** Compares the parameters that two Plans set in their annotations, such as the databases to dump. */
 function hasSameParameters(a: KubeObject, b: KubeObject): boolean {
   return sameValue(annotatedParameters(a), annotatedParameters(b));
 }
@@ -47,10 +48,10 @@ export function holdsOtherData(source: RestorePoint, backup: RestorePoint, refer
   if (source.plan === backup.plan) return false;
   if (hasUnrelatedContents(source, backup)) return true;
   const sourcePlan = planOf(source, referents);
-  const plan = planOf(backup, referents);
+  const backupPlan = planOf(backup, referents);
   // Without both Plans, nothing shows that the data differs.
-  if (sourcePlan === undefined || plan === undefined) return false;
-  const coversBackup = hasSameParameters(sourcePlan, plan) || hasAllDatabasesOf(source, backup);
+  if (sourcePlan === undefined || backupPlan === undefined) return false;
+  const coversBackup = hasSameParameters(sourcePlan, backupPlan) || hasAllDatabasesOf(source, backup);
   return !coversBackup;
 }
 

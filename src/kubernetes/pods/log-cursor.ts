@@ -10,7 +10,10 @@ import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 
 /** A longer line is split, so that a log without line ends does not fill the memory. */
 const MAX_LINE_LENGTH = 256 * 1024;
-/** Limits the memory if a server sends no timestamps. Beyond it, a line may be repeated. */
+/**
+ * The most entries in `Position.counts`. If a server sends no timestamps, all lines have the same time, and the map
+ * would grow without end. After it has been cleared, a line may be passed on twice.
+ */
 const MAX_COUNTED_LINES = 10_000;
 /** With `timestamps=true`, the kubelet puts this before each line of the container, but not before its own errors. */
 const TIMESTAMP = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?(Z|[+-]\d\d:\d\d) /;
@@ -47,12 +50,12 @@ export interface LogCursor {
 /** How far the log has been passed on. */
 interface Position {
   /** The last line, with its timestamp. */
-  raw?: string;
+  lastLine?: string;
   /** The time of the last line. */
-  time?: bigint | undefined;
-  /** The highest time so far. It can be after `time`, because stdout and stderr can be slightly out of order. */
-  latest?: bigint;
-  /** How often each line with the time `time` has appeared. A runtime may give one time to several lines. */
+  lastTime?: bigint | undefined;
+  /** The highest time so far. It can be after `lastTime`, because stdout and stderr can be slightly out of order. */
+  highestTime?: bigint;
+  /** How often each line with the time `lastTime` has appeared. A runtime may give one time to several lines. */
   readonly counts: Map<string, number>;
 }
 
@@ -65,23 +68,23 @@ function parseLine(raw: string): StampedLine {
 }
 
 /** Whether a line with this time is certainly new, because it is later than every line so far. */
-function isLater(time: bigint | undefined, { latest }: Position): time is bigint {
-  return time !== undefined && (latest === undefined || time > latest);
+function isLater(time: bigint | undefined, { highestTime }: Position): time is bigint {
+  return time !== undefined && (highestTime === undefined || time > highestTime);
 }
 
 /** Records a line as the last one that was passed on. */
 function advance(position: Position, raw: string, time: bigint | undefined): void {
   const { counts } = position;
-  if (time !== position.time || counts.size >= MAX_COUNTED_LINES) counts.clear();
+  if (time !== position.lastTime || counts.size >= MAX_COUNTED_LINES) counts.clear();
   counts.set(raw, (counts.get(raw) ?? 0) + 1);
-  position.raw = raw;
-  position.time = time;
-  if (isLater(time, position)) position.latest = time;
+  position.lastLine = raw;
+  position.lastTime = time;
+  if (isLater(time, position)) position.highestTime = time;
 }
 
 function startPass(position: Position): LogPass {
   // If the last known line has appeared three times, this answer is new only after its third copy.
-  let copiesToSkip = position.counts.get(position.raw ?? '') ?? 0;
+  let copiesToSkip = position.counts.get(position.lastLine ?? '') ?? 0;
   /** The text since the last line end. */
   let pending = '';
   /** Set within an overlong line. Only its start has a timestamp, so its later parts get this time. */
@@ -94,14 +97,14 @@ function startPass(position: Position): LogPass {
   /**
    * Returns the line's text, or nothing while the pass is still skipping up to the last known line. If the log was
    * rotated, that line never comes, so a later time also ends the skipping.
-   * @param isWhole false for a part of an overlong line, other than its last
+   * @param endsLine false for a part of an overlong line, other than its last
    */
-  function take(raw: string, isWhole: boolean): readonly string[] {
+  function take(raw: string, endsLine: boolean): readonly string[] {
     const { time, text } = parse(raw);
-    splitLine = isWhole ? undefined : { time };
+    splitLine = endsLine ? undefined : { time };
     if (isLater(time, position)) copiesToSkip = 0;
     if (copiesToSkip > 0) {
-      if (raw === position.raw) copiesToSkip--;
+      if (raw === position.lastLine) copiesToSkip--;
       return [];
     }
     advance(position, raw, time);
@@ -120,23 +123,24 @@ function startPass(position: Position): LogPass {
   }
 
   function endLine(text: string): readonly string[] {
-    const starts = extend(text);
+    const earlierParts = extend(text);
     const raw = pending;
     pending = '';
-    return [...starts, ...take(raw, true)];
+    return [...earlierParts, ...take(raw, true)];
   }
 
   function push(piece: string): readonly string[] {
     const parts = piece.split('\n');
-    const open = parts.pop() ?? '';
-    return [...parts.flatMap(endLine), ...extend(open)];
+    const afterLastLineEnd = parts.pop() ?? '';
+    return [...parts.flatMap(endLine), ...extend(afterLastLineEnd)];
   }
 
   function rest(): LogRest | undefined {
     if (pending === '') return undefined;
     const { time, text } = parse(pending);
     // The container's lines have timestamps in this log, so text without one is the kubelet's.
-    if (time === undefined && position.latest !== undefined) return { text, source: 'kubelet' };
+    if (time === undefined && position.highestTime !== undefined) return { text, source: 'kubelet' };
+    // The answer has ended while the pass was still skipping, so this is the start of a known line.
     const wasPassedOn = copiesToSkip > 0 && !isLater(time, position);
     if (wasPassedOn) return undefined;
     return { text, source: time === undefined ? 'unknown' : 'container' };
@@ -149,9 +153,9 @@ export function logCursor(): LogCursor {
   const position: Position = { counts: new Map() };
   return {
     startPass: () => startPass(position),
-    hasLines: () => position.raw !== undefined,
+    hasLines: () => position.lastLine !== undefined,
     // The extra second covers the lines that are out of order.
     resumeAt: () =>
-      position.time === undefined ? undefined : instant(Number(position.time / NANOSECONDS) - 1),
+      position.lastTime === undefined ? undefined : instant(Number(position.lastTime / NANOSECONDS) - 1),
   };
 }

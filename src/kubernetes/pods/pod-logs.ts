@@ -28,14 +28,14 @@ export function attemptLogs({ metadata, spec, status }: KubeObject): readonly At
   const statuses = ['initContainerStatuses', 'containerStatuses'].flatMap((list) => itemsAt(status, list));
   return containerNames(spec).flatMap((container) => {
     const containerStatus = statuses.find((one) => textMember(one, 'name') === container);
-    const has = (state: string, member: string): boolean =>
-      memberAt(memberAt(containerStatus, state), member) !== undefined;
-    const isRunning = has('state', 'running');
+    const state = memberAt(containerStatus, 'state');
+    const isRunning = memberAt(state, 'running') !== undefined;
+    const isWaiting = !isRunning && memberAt(state, 'terminated') === undefined;
+    const hasEarlierAttempt = memberAt(memberAt(containerStatus, 'lastState'), 'terminated') !== undefined;
     // A waiting container, as in CrashLoopBackOff, has only the log of its previous attempt, if it had one.
-    const isPrevious = !isRunning && !has('state', 'terminated');
-    if (isPrevious && !has('lastState', 'terminated')) return [];
+    if (isWaiting && !hasEarlierAttempt) return [];
     const restarts = Number(memberAt(containerStatus, 'restartCount') ?? 0);
-    return { namespace, pod, container, isPrevious, restarts, isRunning };
+    return { namespace, pod, container, isPrevious: isWaiting, restarts, isRunning };
   });
 }
 

@@ -37,14 +37,15 @@ function isPlain({ without, allowance }: TypeListRequest): boolean {
   return without === undefined && allowance === undefined;
 }
 
-/** A caller passes `reduce` if it expects long lists. */
+/** `reduce` is a function that trims each page. A caller passes one only if it expects long lists. */
 function plainPlan(request: TypeListRequest): ListPlan {
   return { request, atOnce: request.reduce ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE };
 }
 
 /** Whether a list with an allowance can start without knowing how long the lists are. */
 function canSkipProbe(request: TypeListRequest, count: number): boolean {
-  // The caller names namespaces for a list that follows its schedules. For any other, the server may not have the type.
+  // A caller names namespaces when it lists the runs of schedules that it has found, so the server probably has the
+  // type. Otherwise a probe must show that first.
   const hasCallerNamedNamespaces = request.namespaces !== undefined;
   // With an allowance, `listPages` prefetches no page, and stops once the lists are too long.
   const hasAllowance = request.allowance !== undefined;
@@ -56,6 +57,7 @@ function canSkipProbe(request: TypeListRequest, count: number): boolean {
 
 /** Returns undefined if the plan depends on what a probe finds. */
 function planWithoutProbe(request: TypeListRequest, count: number): ListPlan | undefined {
+  // Every server has a built-in type, such as Job, so a probe would show nothing.
   if (isPlain(request) && isBuiltIn(request.type)) return plainPlan(request);
   if (canSkipProbe(request, count)) return { request, atOnce: UNPROBED_LISTS_AT_ONCE };
   return undefined;
@@ -67,13 +69,14 @@ function planWithoutProbe(request: TypeListRequest, count: number): ListPlan | u
  */
 function planAfterProbe(request: TypeListRequest, probe: PagedListResult, count: number): ListPlan {
   if (isPlain(request)) return plainPlan(request);
-  // Either no field selector was requested, or the server has rejected it, as it would in each namespace.
-  const wasReadWhole = probe.state === 'read' && probe.without === undefined;
-  const next = wasReadWhole ? { ...request, without: undefined } : request;
-  const expected = probe.state === 'read' ? probe.objects.length * count : 0;
-  const mayExceed = request.allowance !== undefined && expected > request.allowance.left();
-  const isLong = mayExceed || (wasReadWhole && request.reduce !== undefined);
-  return { request: next, atOnce: isLong ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE };
+  // `probe.without` is the field selector that the server has applied. If it has rejected the selector, it would do so
+  // in each namespace, so the other requests leave it out.
+  const wasUnfiltered = probe.state === 'read' && probe.without === undefined;
+  const nextRequest = wasUnfiltered ? { ...request, without: undefined } : request;
+  const expectedObjects = probe.state === 'read' ? probe.objects.length * count : 0;
+  const mayExceed = request.allowance !== undefined && expectedObjects > request.allowance.left();
+  const isLong = mayExceed || (wasUnfiltered && request.reduce !== undefined);
+  return { request: nextRequest, atOnce: isLong ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE };
 }
 
 function listAll(
@@ -100,6 +103,7 @@ export async function listNamespaces(
   if (plan !== undefined) return listAll(client, plan, toList);
 
   const probe = await listPages(client, { ...request, namespace: probed });
+  // The server does not have the type, in any namespace.
   if (probe.state === 'absent') return toList.map(() => probe);
   const rest = await listAll(client, planAfterProbe(request, probe, others.length), others);
   return [probe, ...rest];
