@@ -1,19 +1,26 @@
 /**
- * Marks stuck runs in the run history, and records the slots that they block as missed. For example, an hourly job's
- * run of 03:00 blocks the slots of 04:00 and 05:00. If the run is only slow, they stay skipped. If it is stuck, as when
- * its pod fits no node, they become missed.
+ * Marks the runs that were stuck for long in the run history, so that the weekly summary can count them. Suppose that
+ * the pod of an hourly job's run of 03:00 fits no node:
  *
- * `record-slots.ts` calls `withStuckRuns` on the records that a tick is about to store. In this file, `stored` is the
- * history as the previous tick left it, and `view` is what this tick knows of the schedule. A running record has a
- * `cause` only while its run has a problem. `storedCause` masks and shortens a text for the history.
+ * | Time  | The run                          | The `cause` of its record                         |
+ * | ----- | -------------------------------- | ------------------------------------------------- |
+ * | 04:30 | Is still pending                 | "no node fits", which is its current problem      |
+ * | 05:01 | Is far overdue, with its problem | "its run was stuck: no node fits", which is the mark |
+ * | 06:00 | Has got a node, and succeeded    | The same: the mark stays                          |
+ *
+ * A record has no field for the mark, so it is the beginning of the cause. `stuckCause` adds it, and `wasStuck` finds
+ * it. `storedCause` masks and shortens a text for the history.
+ *
+ * `stored` is the history as the previous tick left it, and `view` is what this tick knows of the schedule.
  */
 
 import { STUCK_SECONDS } from '#core/decide/stuck-run.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { withBlockedSlots } from './blocked-slots.ts';
 import { keyOfRecord } from './recall.ts';
 import { type SeriesView, storedCause } from './record-runs.ts';
 import { isOfRun, type SlotRecord } from './records.ts';
-import { behindStuckRunCause, reasonOf, stuckCause, wasStuck } from './stored-causes.ts';
+import { stuckCause, wasStuck } from './stored-causes.ts';
 
 /**
  * Whether a run that took `seconds` has outlasted its following slot by an hour: over two hours for an hourly job.
@@ -40,7 +47,8 @@ function markedAsStuck(record: SlotRecord): SlotRecord {
  */
 function isLongStuck(record: SlotRecord, stored: readonly SlotRecord[], { now, next }: SeriesView): boolean {
   const { outcome, cause, slot, startedAt = slot } = record;
-  if (outcome !== 'running' || cause === undefined) return false;
+  const hasProblem = cause !== undefined;
+  if (outcome !== 'running' || !hasProblem) return false;
   const seconds = now - startedAt;
   return isFarOverdue(slot, seconds, next) && seconds > 2 * longestUsualSeconds(stored);
 }
@@ -55,7 +63,10 @@ function withStoredStuckCause(record: SlotRecord, stored: readonly SlotRecord[])
   return earlier !== undefined && wasStuck(earlier) ? { ...record, cause: earlier.cause } : record;
 }
 
-/** A run that had a problem until a later one superseded it counts as missed, and not as skipped. */
+/**
+ * A backup that is still waiting when its Plan's next one starts is dropped in favour of that one, and its slot becomes
+ * skipped. If it had a problem while it waited, the slot counts as missed instead.
+ */
 function missedIfItHadProblem(skipped: SlotRecord, stored: readonly SlotRecord[]): SlotRecord {
   const earlier = storedVersionOf(skipped, stored);
   if (earlier?.outcome !== 'running' || earlier.cause === undefined) return skipped;
@@ -74,38 +85,7 @@ function withStuckMark(record: SlotRecord, stored: readonly SlotRecord[], view: 
   return outcome === 'skipped' ? missedIfItHadProblem(record, stored) : record;
 }
 
-/** Whether the slot was skipped because an earlier run was still active. */
-function isBehindActiveRun(record: SlotRecord): boolean {
-  return reasonOf(record) === 'busy';
-}
-
-function isBehindStuckRun(record: SlotRecord): boolean {
-  return reasonOf(record) === 'behindStuckRun';
-}
-
-/**
- * Turns the slots that a run has held into missed ones, once that run counts as stuck. They all get its latest cause, so
- * that they stay one record while that cause varies.
- */
-function withBlockedSlots(records: readonly SlotRecord[], view: SeriesView): readonly SlotRecord[] {
-  // The records after the last scheduled run are of slots that got no run.
-  const lastRunIndex = records.findLastIndex((one) => isOfRun(one) && !one.isManual);
-  const afterLastRun = records.slice(lastRunIndex + 1);
-  if (!afterLastRun.some(isBehindActiveRun)) return records;
-  // Set if an active run counts as stuck now. Its problem (`cause`) may be unknown.
-  const stuck = view.stuckRun?.();
-  // The run may have ended by now. An earlier slot that it blocked then still shows that it was stuck.
-  const cause = stuck?.cause
-    ? storedCause(behindStuckRunCause(stuck.cause))
-    : afterLastRun.findLast(isBehindStuckRun)?.cause;
-  if (stuck === undefined && cause === undefined) return records;
-  const missed = { outcome: 'missed', cause: cause ?? behindStuckRunCause() } as const;
-  const relabelled = afterLastRun.map((one) =>
-    isBehindActiveRun(one) || isBehindStuckRun(one) ? { ...one, ...missed } : one,
-  );
-  return [...records.slice(0, lastRunIndex + 1), ...relabelled];
-}
-
+/** Returns the records to store, with the stuck runs marked and the slots behind them missed. */
 export function withStuckRuns(
   stored: readonly SlotRecord[],
   records: readonly SlotRecord[],
