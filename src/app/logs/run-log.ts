@@ -118,6 +118,7 @@ async function printPod(
   }
 }
 
+/** Each poll passes all logs to the printer again. The printer remembers its place in each, and prints only new lines. */
 async function printNewLogs(viewer: Viewer, state: RunState, tail?: number): Promise<void> {
   const shown = state.pods.filter(({ metadata }) => !viewer.hidden.has(metadata.name));
   // Running pods beyond the limit get their turn when others have ended.
@@ -133,9 +134,10 @@ function restartText(log: AttemptLog): string {
 
 /** Explains why no line was printed. Undefined if one was, or if `--tail 0` asked for none. */
 async function whyNoLine(session: Session, { printer, options }: Viewer, state: RunState) {
-  const wantsNoOldLines = options.tail === 0 && printer.hasStarted();
+  const hasFoundLog = printer.hasStarted();
+  const wantsNoOldLines = options.tail === 0 && hasFoundLog;
   if (printer.lineCount() > 0 || wantsNoOldLines) return undefined;
-  if (printer.hasStarted()) return printer.problems[0] ?? 'its containers have printed nothing';
+  if (hasFoundLog) return printer.problems[0] ?? 'its containers have printed nothing';
   const names = containerNames(state.pods.at(-1)?.spec);
   const { container } = options;
   if (container !== undefined && names.length > 0 && !names.includes(container))

@@ -3,8 +3,8 @@
  * `migrate` at 03:00, the night that has no 02:00 has no backup, and `migrate` starts on the one from the night before.
  */
 
+import { neededSlot } from '#core/after/needed-slot.ts';
 import type { ScheduleRuns } from '#core/after/predecessor.ts';
-import { neededSlot } from '#core/after/predecessor-runs.ts';
 import { countBetween, firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
@@ -45,7 +45,7 @@ function areWeekApart(earlier: Reuse, later: Reuse): boolean {
 
 /**
  * Returns the reuses of the coming year, unless they are the pair's routine. They are routine if the predecessor runs
- * less often, as a monthly one with a weekly follower does. They are also routine if they return every week, as with a
+ * less often, as a monthly one with a weekly follower does. They are also routine if two are a week apart, as with a
  * predecessor at 02:00 from Sunday to Thursday, and a follower at 03:00 from Monday to Friday, which reuses Thursday's run.
  */
 export function findReuses(predecessor: ScheduleRuns, follower: Timing, now: Instant): readonly Reuse[] {

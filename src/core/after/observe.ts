@@ -19,9 +19,10 @@
 
 import { isFinished } from '#core/run/phase.ts';
 import { type Instant, instant, latestOf } from '#core/time/instant.ts';
+import { runsBefore } from './counting-runs.ts';
 import type { ScheduleRuns } from './predecessor.ts';
-import { runsBefore, successFrom } from './predecessor-runs.ts';
 import { awaitsEndOfEarlierRun, type SeenResult } from './result-record.ts';
+import { successFrom } from './success.ts';
 
 /** How long after its start a tick may list the runs. */
 const READ_SECONDS = 30;
@@ -48,6 +49,9 @@ export function isWatched(predecessor: ScheduleRuns, slot: Instant): boolean {
 /**
  * The time up to which the record already ignores successes. If it was waiting for an earlier run to end, that run ended
  * before this tick listed the runs: for a tick at 03:06:00, by 03:06:30 at the latest.
+ *
+ * The record may be about an earlier slot. It still applies, because a run that was too old for that slot is also too old
+ * for this one.
  */
 function ignoredByRecord({ seen }: ScheduleRuns, now: Instant): Instant | undefined {
   if (awaitsEndOfEarlierRun(seen)) return instant(now + READ_SECONDS);
@@ -73,7 +77,7 @@ export function observeResult(
 ): SeenResult | undefined {
   const succeededAt = successFrom(predecessor, slot);
   if (succeededAt !== undefined) {
-    // A Job that stays is its own proof, so no record is needed.
+    // No write is needed if the Job stays, and so is its own proof, or if the success is already recorded.
     if (!isWatched(predecessor, slot)) return undefined;
     return { state: 'succeeded', slot, at: succeededAt };
   }

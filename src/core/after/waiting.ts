@@ -14,7 +14,8 @@ import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { type Instant, later } from '#core/time/instant.ts';
 import { linkId } from './links.ts';
-import { openPredecessors, type PredecessorInput, scheduleReader } from './open-predecessors.ts';
+import { openPredecessors } from './open-predecessors.ts';
+import { type PredecessorInput, scheduleReader } from './read-schedule.ts';
 
 /**
  * Returns the schedules that wait for a schedule, directly or through others. Nearer ones come first.
@@ -62,7 +63,8 @@ export function waitingLookup(input: PredecessorInput): WaitingLookup {
     // Only a schedule that Minutehand starts can be held. Kubernetes starts the others, whatever they name.
     if (writerOf(member.kind, member.object, settings).state !== 'ours') return undefined;
     const { timing, schedule } = read;
-    return latestAtOrBefore(timing, now, schedule.anchor) ?? firstAfter(timing, now);
+    const latestAfterAnchor = latestAtOrBefore(timing, now, schedule.anchor);
+    return latestAfterAnchor ?? firstAfter(timing, now);
   }
 
   function findHeldSlot(follower: Member): HeldSlot | undefined {

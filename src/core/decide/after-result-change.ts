@@ -61,6 +61,7 @@ export function afterResultChange(entry: Entry, now: Instant): AnnotateChange | 
   if (predecessor === undefined || predecessor.problem !== undefined) return undefined;
   // In a large cluster, a tick reads the predecessor's runs only if the follower has something to do, or watches them.
   // In a small one it has all runs, but applies the same condition, so that both write the same records.
+  // A follower is idle while it has no due slot, or is paused.
   const isIdle = isIndependentOfRuns(decision);
   if (isIdle && !watchesPredecessor(predecessor, decision, now)) return undefined;
   if (!predecessor.areRunsRead()) return undefined;

@@ -27,7 +27,7 @@ const ON_A_PLAN = afterFinding('warning', {
 
 /** Reports the annotation on a kind that cannot wait. */
 function unsupportedKind({ object: { kind }, restoreEvidence }: Schedule): Finding {
-  // The core tests for a capability, and not for a kind's name. Only a schedule that takes backups has this one.
+  // Only a schedule that takes backups has restore tests, and so `restoreEvidence`.
   const isPlan = restoreEvidence !== undefined;
   if (isPlan) return ON_A_PLAN;
   return afterFinding('warning', {

@@ -71,6 +71,8 @@ function waitOf(middle: Predecessor, slot: Instant): Wait | undefined {
  * | Alerts in the same place as the follower           | No        | Its alert names the follower              |
  * | Waits for a schedule whose alert covers the chain  | No        | That alert names the follower             |
  * | Any other, such as a muted one that has failed     | Yes       | Nobody hears of the predecessor's trouble |
+ *
+ * An invalid predecessor, or one in a cycle, has no needed slot. It has an alert of its own, so the last rows decide.
  */
 function needsOwnAlert(predecessor: Predecessor, hold: PredecessorHold, facts: FollowerFacts): boolean {
   const { member } = predecessor;
@@ -96,7 +98,9 @@ function needsOwnAlert(predecessor: Predecessor, hold: PredecessorHold, facts: F
  */
 function isAlwaysLate(hold: PredecessorHold, oldest: Instant, facts: FollowerFacts): boolean {
   const { predecessor, series, context } = facts;
+  // The predecessor is not broken, but working on the needed run.
   const isUnderWay = hold.needed?.state === 'running' || hold.needed?.state === 'due';
+  // The follower has lost a slot, although the run that this slot needed did succeed in the end.
   const nextSlot = series.next(oldest);
   const hasLostSlot = nextSlot !== undefined && nextSlot <= context.now;
   const hasSucceededSince = predecessor.releasedAt(oldest) !== undefined;

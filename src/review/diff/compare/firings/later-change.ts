@@ -25,6 +25,8 @@ function activeTiming(side: DiffedSchedule | undefined): Timing | undefined {
 /**
  * Guesses from the counts alone that `other` has all slots of `own` in a span. Equal counts are trusted. A higher
  * count of `other` is trusted only if `own` has too many slots there to check each.
+ *
+ * The guess can only overlook a difference, such as one slot that moves within a day. It never invents one.
  */
 function seemsCovered(own: Timing, other: Timing, from: Instant, to: Instant): boolean {
   const ownCount = countBetween(own, from, to);
@@ -33,9 +35,19 @@ function seemsCovered(own: Timing, other: Timing, from: Instant, to: Instant): b
 }
 
 /**
+ * How far the search may skip from a slot: a day, but not into the hour around an edge, which is a time at which an
+ * excluded range begins or ends. The hour allows for a clock change. With an edge at 12:00, a skip from 08:00 ends at
+ * 11:00. For a slot between 11:00 and 13:00, the limit is not after the slot, so nothing is skipped.
+ */
+function skipLimit(slot: Instant, edges: readonly number[]): Instant {
+  const edgesNotPassed = edges.filter((edge) => slot < edge + HOUR);
+  const stops = edgesNotPassed.map((edge) => edge - HOUR);
+  return instant(Math.min(slot + DAY, ...stops));
+}
+
+/**
  * The first slot of `own` after `after` that `other` lacks. The first day is checked slot by slot. Later, the search
- * skips up to a day at once if the counts agree, but stops an hour before each edge: a time at which an excluded range
- * begins or ends. The hour allows for a clock change.
+ * skips ahead where the counts agree.
  */
 export function firstOnlyIn(own: Timing, other: Timing, after: Instant): Instant | undefined {
   const edges = [...rangeEdges(own), ...rangeEdges(other)];
@@ -47,9 +59,7 @@ export function firstOnlyIn(own: Timing, other: Timing, after: Instant): Instant
     if (slot === undefined) return undefined;
     const isInOther = firstAfter(other, instant(slot - 1)) === slot;
     if (!isInOther) return slot;
-    // The edges that are ahead, or less than an hour ago. Within an hour of one, `skipTo` is not after the slot.
-    const stopsBeforeEdges = edges.filter((edge) => edge + HOUR > slot).map((edge) => edge - HOUR);
-    const skipTo = instant(Math.min(slot + DAY, ...stopsBeforeEdges));
+    const skipTo = skipLimit(slot, edges);
     const isAfterFirstDay = slot > after + DAY;
     const canSkip = isAfterFirstDay && skipTo > slot && seemsCovered(own, other, slot, skipTo);
     at = canSkip ? skipTo : slot;

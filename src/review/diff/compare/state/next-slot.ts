@@ -28,8 +28,8 @@ function calendarOf({ metadata: { annotations = {} }, spec }: KubeObject): Json 
 
 /**
  * A tick takes the time of a calendar's last edit from `managedFields`. If the change edits the calendar, the live
- * times there are those of older edits, so they are removed. Entries of a subresource, such as the status, keep
- * theirs.
+ * times there are those of older edits, so they are removed. The forecast then treats the time as unknown, and keeps a
+ * missed slot due, as a tick does after a fresh edit. Entries of a subresource, such as the status, keep their times.
  * @param merged the object as it will be once the manifest is applied to `live`, the one in the cluster
  */
 export function withoutOutdatedEditTimes(merged: KubeObject, live: KubeObject): KubeObject {
