@@ -59,7 +59,7 @@ function ignoredByRecord({ seen }: ScheduleRuns, now: Instant): Instant | undefi
 }
 
 /**
- * The time of the status's success, which does not count for the slot. The status may show 03:05 while the failed Job of
+ * The time of the status's success, once `successFrom` has found that it does not count. The status may show 03:05 while the failed Job of
  * 03:00 still exists to contradict it. The record must keep that success from counting once the Job is deleted.
  *
  * A success since the tick began is left out: it may be that of the needed run, which ended just after it was listed.

@@ -73,7 +73,7 @@ export function waitingLookup(input: PredecessorInput): WaitingLookup {
     if (predecessor === undefined || predecessor.problem !== undefined) return undefined;
     const slot = slotToStart(follower);
     if (slot === undefined) return undefined;
-    // Only the needed slot is looked at. Whether this slot or the next one starts in the end, it waits for this predecessor.
+    // A held slot may later give way to the follower's next one. That is left out, because both wait for this predecessor.
     const hold = predecessor.holdOf(slot);
     return hold && { slot, needed: hold.needed?.slot };
   }

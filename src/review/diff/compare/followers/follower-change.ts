@@ -75,7 +75,7 @@ function startsInYear(follower: ChainLink, from: Instant): ReadonlySet<Instant> 
 }
 
 /**
- * The first slot after the window that starts on only one side, within a year of the predecessors' first difference. If a change freezes `extract` from 20 December, that is
+ * The first slot that starts on only one side, in the year after the window or after the predecessors begin to differ. If a change freezes `extract` from 20 December, that is
  * the slot of `load` on 20 December, as `removed`. `before` and `after` count each side's starts in the year from then.
  */
 export function laterFollowerChange(

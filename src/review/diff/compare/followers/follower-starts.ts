@@ -16,7 +16,7 @@ import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant, later } from '#core/time/instant.ts';
 import { YEAR } from '#core/time/units.ts';
 
-/** Ends the search for a follower that never starts, such as one on Sundays whose predecessor excludes Sundays. */
+/** Ends the search for a follower that never starts: one on Sundays with a deadline, whose predecessor excludes Sundays. */
 const MAX_REACH = 10 * YEAR;
 
 /** A slot that starts, and the time at which it does. That is later than the slot if it has to wait. */
