@@ -10,7 +10,7 @@ import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { describeContract } from './contract.ts';
 import { asCancellation } from './gate.ts';
 import { ChartSite, statefulSet } from './site.ts';
-import { type Claim, EXTENSIONS, prepareClaim, SQLITE, sqliteImage } from './sqlite.ts';
+import { abortWhen, type Claim, EXTENSIONS, hasLog, prepareClaim, SQLITE, sqliteImage } from './sqlite.ts';
 
 const OK = { ok: true };
 const fails = (text: RegExp) => ({ ok: false, message: expect.stringMatching(text) });
@@ -83,8 +83,9 @@ describeWith(['sqlite3', 'busybox', 'helm', 'rclone'], 'SQLite', async () => {
     await claim.site.take();
     await claim.change();
     const states = { restored, unchanged: await claim.state() };
-    const { outcome } = await SQLITE.interrupt(claim, (kill) =>
-      claim.site.restoreNewest({}, asCancellation(kill)),
+    const { outcome } = await abortWhen(
+      () => hasLog(claim.file),
+      (kill) => claim.site.restoreNewest({}, asCancellation(kill)),
     );
     // A reader fails if the journal has changes to undo.
     await execa(locate('sqlite3'), ['-readonly', claim.file, 'SELECT count(*) FROM notes']);

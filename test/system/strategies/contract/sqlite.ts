@@ -1,11 +1,11 @@
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { chmod, copyFile, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { execa } from 'execa';
-import { onTestFinished } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 import { HAS_MOUNTS } from '#test/cluster/backups/container.ts';
-import { locate, UNPRIVILEGED } from '#test/cluster/backups/services.ts';
+import { PATH as HOST_PATH, locate, UNPRIVILEGED } from '#test/cluster/backups/services.ts';
 import type { Engine } from './contract.ts';
 import type { Setup } from './site.ts';
 
@@ -87,17 +87,49 @@ export async function prepareClaim(claim: string, journal: string, imagePath?: s
 }
 export type Claim = Awaited<ReturnType<typeof prepareClaim>>;
 
+/**
+ * Stands in for sqlite3. A limit on the size of files kills it in the middle of the restore's transaction, and the pod
+ * then waits for its own kill. The transaction is too short for a kill that a busy test sends after it has seen the log.
+ */
+const HALF_A_RESTORE = `#!/bin/sh
+PATH=\${PATH#*:}
+case $* in *.restore*) ;; *) exec sqlite3 "$@" ;; esac
+(ulimit -c 0; ulimit -f 2048; exec sqlite3 "$@")
+: >"\${0%/*}/reached"
+exec sleep 600
+`;
+
+/** Whether the write-ahead log or the rollback journal has pages. */
+export function hasLog(file: string): boolean {
+  return ['-wal', '-journal'].some((end) => statSync(file + end, { throwIfNoEntry: false })?.size > 0);
+}
+
+/** Starts the restore, and aborts its signal as soon as the condition holds. */
+export async function abortWhen<Result>(
+  condition: () => boolean,
+  restore: (signal: AbortSignal) => Promise<Result>,
+): Promise<Result> {
+  const controller = new AbortController();
+  const result = restore(controller.signal).finally(() => controller.abort());
+  while (!controller.signal.aborted && !condition()) await setImmediate();
+  controller.abort();
+  return result;
+}
+
 export const SQLITE: Omit<Engine<Claim>, 'prepare'> = {
   hasNoServer: true,
   page: 'docs/backups/sqlite.md',
   checks: ['SELECT count(*) = 2 FROM texts', 'SELECT count(*) = 3 FROM texts'],
   obstacles: { 'a file that the pod cannot write': ({ file }) => chmod(file, 0o400) },
-  async interrupt({ file }, restore) {
-    const kill = new AbortController();
-    const result = restore(kill.signal).finally(() => kill.abort());
-    const isWriting = (end: string) => statSync(file + end, { throwIfNoEntry: false })?.size > 0;
-    while (!kill.signal.aborted && !['-wal', '-journal'].some(isWriting)) await setImmediate();
-    kill.abort();
+  async interrupt({ file, claim, setup }, restore) {
+    const gate = join(claim, 'gate');
+    await asPodUser('mkdir', gate);
+    await writeFile(join(gate, 'sqlite3'), HALF_A_RESTORE, { mode: 0o755 });
+    const { image } = setup;
+    setup.image = { ...image, path: `${gate}:${image.path ?? HOST_PATH}` };
+    const result = await abortWhen(() => existsSync(join(gate, 'reached')), restore);
+    setup.image = image;
+    expect(hasLog(file), 'the kill leaves an unfinished transaction').toBe(true);
     return result;
   },
   clients: ['sqlite3'],
