@@ -1,9 +1,12 @@
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
+import type { KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import { CRON_JOB } from '#schedules/cron-job/resources.ts';
+import { TEMPLATE } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
+import type { ApiServer } from './support/api-server.ts';
 import { endConditions } from './support/server-version.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
@@ -26,12 +29,66 @@ const ROLLUP = cronJob(`${namespace}/rollup`, {
   },
 });
 
+async function succeed(server: ApiServer, { metadata }: KubeObject): Promise<void> {
+  const now = formatInstant(instant(Date.now() / 1000));
+  const conditions = endConditions(true).map((type) => ({ type, status: 'True', lastTransitionTime: now }));
+  const status = { startTime: now, completionTime: now, succeeded: 1, conditions };
+  await patchStatus(server, { type: JOB, namespace: metadata.namespace, name: metadata.name }, status);
+}
+
 describeOnServer(
-  'backfill --wait',
+  'backfill',
   () => {
-    test('gives each slot to one pod template, in order, while ticks run and the controller prunes', async () => {
+    beforeAll(async () => {
       const server = await sharedServer();
-      await server.controllerManager(['cronjob-controller']);
+      await server.controllerManager([
+        'cronjob-controller',
+        'ttl-after-finished-controller',
+        'garbage-collector-controller',
+      ]);
+    });
+
+    test('of a due slot with a time to live of 0 keeps its Job until a tick has recorded the slot', async () => {
+      const server = await sharedServer();
+      const outage = 'outage';
+      await createNamespace(server, outage);
+      const jobTemplate = { spec: { ...TEMPLATE.spec, ttlSecondsAfterFinished: 0 } };
+      const metadata = { annotations: ROLLUP.metadata.annotations };
+      const spec = { schedule: '@yearly', suspend: true, jobTemplate };
+      await create(server, CRON_JOB, cronJob(`${outage}/report`, { metadata, spec }));
+      const report = { type: CRON_JOB, namespace: outage, name: 'report' };
+      const year = new Date().getUTCFullYear();
+      await patchStatus(server, report, { lastScheduleTime: `${year - 2}-01-01T00:00:00Z` });
+      const minutehand = async (line: string) => {
+        const result = await runMinutehand([
+          ...line.split(' '),
+          '-n',
+          outage,
+          '--kubeconfig',
+          server.kubeconfig,
+        ]);
+        expect(result.code, result.stderr).toBe(0);
+      };
+      const jobNames = async () => (await listAll(server, JOB, outage)).map((job) => job.metadata.name);
+
+      await minutehand(`backfill cj/report --from ${year - 2}-01-01`);
+      const jobs = await listAll(server, JOB, outage);
+      expect(jobs).toHaveLength(3);
+      for (const job of jobs) await succeed(server, job);
+      await until(
+        'the Job of the recorded slot is deleted',
+        async () => (await jobNames()).length < 3 || undefined,
+      );
+      expect(await jobNames()).toEqual(jobs.slice(1).map((job) => job.metadata.name));
+
+      await minutehand('reconcile');
+      await until('all Jobs are deleted', async () => (await jobNames()).length === 0 || undefined);
+      await minutehand('reconcile');
+      expect(await jobNames()).toEqual([]);
+    });
+
+    test('with --wait gives each slot to one pod template, in order, while ticks run and the controller prunes', async () => {
+      const server = await sharedServer();
       await createNamespace(server, namespace);
       await create(server, CRON_JOB, ROLLUP);
       const minutehand = (line: string) =>
@@ -45,14 +102,7 @@ describeOnServer(
         expect(valueAt(job.spec, ['template', 'metadata', 'annotations', 'minutehand.dev/slot'])).toBe(slot);
         const tick = await minutehand('reconcile');
         expect(tick.code, tick.stderr).toBe(0);
-        const now = formatInstant(instant(Date.now() / 1000));
-        const status = {
-          startTime: now,
-          completionTime: now,
-          succeeded: 1,
-          conditions: endConditions(true).map((type) => ({ type, status: 'True' })),
-        };
-        await patchStatus(server, { type: JOB, namespace, name: job.metadata.name }, status);
+        await succeed(server, job);
       }
 
       expect(await backfill).toMatchObject({

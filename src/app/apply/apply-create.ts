@@ -2,7 +2,12 @@ import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
-import { asUnrecorded, nativeControllerMayPrune, withProvisionalTtl } from '#core/kind/unrecorded.ts';
+import {
+  asUnrecorded,
+  asUnrecordedBackfill,
+  nativeControllerMayPrune,
+  withProvisionalTtl,
+} from '#core/kind/unrecorded.ts';
 import { isMinutehandStatusEntry } from '#core/kind/writer.ts';
 import { type CreateChange, preconditionOf } from '#core/model/change.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -13,11 +18,10 @@ import { createOnce, type Progress, recordChange } from './writes.ts';
 
 const MAX_CLAIM_ATTEMPTS = 3;
 
-/** Returns the entry of a handed-over schedule that fires in this tick. Backfills are excluded. */
+/** Returns the schedule's entry if it is handed over, and the store can patch its runs. */
 function handedOverEntry({ store, reconciliation, owner }: Progress): Entry | undefined {
   const entry = decidedEntry(reconciliation, owner.key);
-  if (entry?.decision.state !== 'fire' || 'backfill' in owner || store.mergePatch === undefined)
-    return undefined;
+  if (entry === undefined || store.mergePatch === undefined) return undefined;
   return isHandedOver(entry.kind, entry.schedule.object) ? entry : undefined;
 }
 
@@ -34,7 +38,7 @@ function needsClaim({ rules }: ScheduleKind, { metadata }: KubeObject): boolean 
 export async function confirmHandover(progress: Progress): Promise<'proceed' | 'handedBack'> {
   const { store, owner } = progress;
   const entry = handedOverEntry(progress);
-  if (entry === undefined) return 'proceed';
+  if (entry?.decision.state !== 'fire' || 'backfill' in owner) return 'proceed';
   const { kind } = entry;
   if (!nativeControllerMayPrune(entry) && !needsClaim(kind, entry.schedule.object)) return 'proceed';
   for (let attempt = 0; attempt < MAX_CLAIM_ATTEMPTS; attempt += 1) {
@@ -73,13 +77,23 @@ export async function applyCreates(
   return outcomes;
 }
 
+/** Returns the run in a form that outlives its end, if the native controller could delete it before its slot is recorded. */
+function unrecordedRun(
+  { owner }: Progress,
+  { object, slot }: CreateChange,
+  entry: Entry,
+): KubeObject | undefined {
+  if ('backfill' in owner)
+    return slot > entry.schedule.anchor ? asUnrecordedBackfill(object, entry) : undefined;
+  return nativeControllerMayPrune(entry) ? asUnrecorded(object, entry) : undefined;
+}
+
 async function applyCreate(progress: Progress, change: CreateChange): Promise<CreateOutcome> {
   const entry = handedOverEntry(progress);
-  const isPrunable = entry !== undefined && nativeControllerMayPrune(entry);
-  const object = isPrunable ? asUnrecorded(change.object, entry) : change.object;
+  const unrecorded = entry && unrecordedRun(progress, change, entry);
   const result = await createOnce(progress, change, {
-    object,
-    ifRejected: isPrunable ? withProvisionalTtl(object, entry) : undefined,
+    object: unrecorded ?? change.object,
+    ifRejected: entry && unrecorded && withProvisionalTtl(unrecorded, entry),
     isWanted: (existing) => isWanted(existing, progress, change),
     foundText: 'the run for this slot already exists',
     takenText: 'is not the run for this schedule and slot',

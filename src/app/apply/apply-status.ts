@@ -230,6 +230,8 @@ function runsToRelease(
   { runs, decision }: Entry,
   creates: readonly CreateOutcome[],
 ): readonly PendingRunRelease[] {
+  // A backfill records no slot, so a tick releases its runs.
+  if ('backfill' in owner) return [];
   const changes: readonly Change[] = owner.changes;
   const due = slotStillDue(decision, creates);
   const left = leftoverUnrecordedRuns(runs, due).flatMap((run) => {

@@ -36,24 +36,37 @@ export function nativeControllerMayPrune(subject: Subject): boolean {
 }
 
 /** Removes the label or controller flag by which the native history limit finds a run. */
-function hideFromHistory({ metadata }: KubeObject, label: string | undefined): KubeObject['metadata'] {
+function hideFromHistory(run: KubeObject, { kind }: Subject): KubeObject {
+  const { metadata } = run;
+  const label = kind.rules.handover?.historyLabel;
   if (label === undefined) {
     const owners = metadata.ownerReferences ?? [];
-    return { ...metadata, ownerReferences: owners.map((owner) => ({ ...owner, controller: false })) };
+    const ownerReferences = owners.map((owner) => ({ ...owner, controller: false }));
+    return { ...run, metadata: { ...metadata, ownerReferences } };
   }
   const { [label]: _hidden, ...labels } = metadata.labels ?? {};
-  return { ...metadata, labels };
+  return { ...run, metadata: { ...metadata, labels } };
 }
 
-/** Returns a run that no controller deletes. Its annotation keeps the time to live. */
-export function asUnrecorded(run: KubeObject, subject: Subject): KubeObject {
+/** Moves the time to live into the annotation that marks the run. */
+function markUnrecorded(run: KubeObject): KubeObject {
   const { ttlSecondsAfterFinished: ttl, ...spec } = isObject(run.spec) ? run.spec : {};
-  const metadata = exceedsHistory(subject)
-    ? hideFromHistory(run, subject.kind.rules.handover?.historyLabel)
-    : run.metadata;
   const value = typeof ttl === 'number' ? `ttl=${ttl}` : 'true';
-  const annotations = { ...metadata.annotations, [UNRECORDED_ANNOTATION]: value };
-  return { ...run, metadata: { ...metadata, annotations }, spec };
+  const annotations = { ...run.metadata.annotations, [UNRECORDED_ANNOTATION]: value };
+  return { ...run, metadata: { ...run.metadata, annotations }, spec };
+}
+
+/** Returns a tick's run in a form that no controller deletes. */
+export function asUnrecorded(run: KubeObject, subject: Subject): KubeObject {
+  return markUnrecorded(exceedsHistory(subject) ? hideFromHistory(run, subject) : run);
+}
+
+/**
+ * Does the same for a backfill of a slot after the anchor. No history limit is safe for such a run, because any number of
+ * other backfilled runs can follow it before a tick records the slot.
+ */
+export function asUnrecordedBackfill(run: KubeObject, subject: Subject): KubeObject {
+  return markUnrecorded(hideFromHistory(run, subject));
 }
 
 /** Long enough for a later tick to record the slot, if this one is killed. */
@@ -70,7 +83,7 @@ export function withProvisionalTtl(unrecorded: KubeObject, { schedule }: Subject
   return { ...unrecorded, spec: { ...spec, ttlSecondsAfterFinished } };
 }
 
-/** The merge patch that undoes `asUnrecorded`. */
+/** The merge patch that undoes `asUnrecorded` and `asUnrecordedBackfill`. */
 export function markRecordedPatch({ metadata }: KubeObject, { kind, schedule }: Subject): JsonObject {
   const label = kind.rules.handover?.historyLabel;
   const { name, uid } = schedule.object.metadata;
