@@ -59,7 +59,8 @@ function progressAfterEdit(series: SeriesHistory, view: SeriesView): Progress {
 /** Returns undefined if the slot may still get a run. */
 function idleRecord(slot: Instant, records: readonly SlotRecord[], view: SeriesView): SlotRecord | undefined {
   const { now, handled, tolerance } = view;
-  const isPast = (view.next(slot) ?? Infinity) <= now || now - slot > tolerance || slot === view.expired;
+  const isGivenUp = slot === view.expired || view.isNeverDue?.(slot);
+  const isPast = (view.next(slot) ?? Infinity) <= now || now - slot > tolerance || isGivenUp;
   const proved = isPast || slot <= handled ? view.whyNoRun(slot, records) : undefined;
   if (proved === undefined && slot > handled && now - slot <= 2 * tolerance) return undefined;
   const { outcome = 'unknown', cause } = proved ?? {};

@@ -1,6 +1,6 @@
 /** The one account of past slots. It joins the run history, which `status` shows, with runs, events and the verdict. */
 
-import { keepsNextSlot } from '#core/decide/next-slot-change.ts';
+import { isAddedByEdit } from '#core/forecast/added-by-edit.ts';
 import { type AnyEntry, triggersOf } from '#core/forecast/entries.ts';
 import { type CompiledTrigger, mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
 import { compareText } from '#core/object/key.ts';
@@ -81,13 +81,6 @@ function recordsBySlot(
 
 function isAboutSlot({ note, failedSlot }: ScheduleEvent, slot: Instant): boolean {
   return failedSlot === slot - (slot % 60) || note.includes(formatInstant(slot));
-}
-
-/** Whether an edit of a calendar has put the slot into the past, so that it was never due. */
-function isAddedByEdit(entry: AnyEntry, slot: Instant): boolean {
-  if (entry.decision === undefined || !keepsNextSlot(entry)) return false;
-  const { anchor, timing } = entry.schedule;
-  return slot > anchor && slot <= (timing.basesAfter ?? anchor);
 }
 
 /** Returns the slots in [from, upTo] in order, including those that ran under an earlier expression. */

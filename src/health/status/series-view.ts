@@ -2,6 +2,7 @@ import { verdictOf } from '#core/change/verdict-of.ts';
 import { isHeldByExclusion } from '#core/decide/exclusion-hold.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { createdAt, startOfRun } from '#core/decide/stuck-run.ts';
+import { isAddedByEdit } from '#core/forecast/added-by-edit.ts';
 import type { AnyEntry } from '#core/forecast/entries.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import type { Verdict } from '#core/model/verdict.ts';
@@ -178,6 +179,7 @@ function isPassedOver(
   records: readonly SlotRecord[],
 ): boolean {
   if (applied?.started.includes(slot)) return false;
+  if (isAddedByEdit(entry, slot)) return true;
   const isLate = context.now - slot > 2 * context.tolerance;
   if (slot > handled) return isLate || (next(slot) ?? Infinity) <= context.now;
   if (applied?.slot !== undefined && slot <= applied.slot && applied.code === 'suspended') return true;
@@ -257,6 +259,7 @@ export function viewOf(series: RunSeries, assessed: Assessed): SeriesView {
     handled: series.handled ?? createdAt(series.object) ?? now,
     passedOver: (applied?.expired ?? applied?.superseded)?.oldest,
     expired: applied?.code === 'expired' ? applied.slot : undefined,
+    isNeverDue: (slot) => isAddedByEdit(assessed.entry, slot),
     success: series.recordedSuccess,
     successSeconds: series.recordedSeconds,
     totals: series.totals,

@@ -86,6 +86,17 @@ test.each([
   },
 );
 
+test.each([
+  [56, {}],
+  [56, { successfulJobsHistoryLimit: 0 }],
+  [59, { successfulJobsHistoryLimit: 0 }],
+])('a slot of 01:54 that an edit adds in an outage until 01:%i, with %j, is missed', async (end, spec) => {
+  const cluster = await afterFirstRun(spec);
+  cluster.edit(1.75, { cron: '0,54 * * * *' });
+  for (let minute = end; minute < 60; minute += 1) await cluster.tickAt(at(1) + minute * MINUTE);
+  expect(await cluster.recordsAfterTicks(2)).toEqual([`1.9 ${STOPPED}`, '2 succeeded']);
+});
+
 test('slots of an outage that ends with a pause are missed, and later ones are skipped', async () => {
   const cluster = await afterFirstRun();
   cluster.edit(3.5, { suspend: 'true' });
