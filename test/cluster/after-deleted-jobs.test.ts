@@ -157,7 +157,7 @@ async function repairBackup(late: number): Promise<void> {
 function define() {
   beforeAll(async () => {
     server = await sharedServer();
-    chart = await installShardedChart(server, undefined, CONTROLLERS);
+    chart = await installShardedChart(server, CONTROLLERS);
   }, 300_000);
   afterAll(() => chart?.proxy.close());
 

@@ -7,13 +7,12 @@ import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { type CalendarParts, calendarSchedule } from '#test/support/calendars.ts';
 import { type Account, makeAccount } from './roles/accounts.ts';
 import type { ApiServer } from './support/api-server.ts';
-import { installPolicies, mustKubectl } from './support/install-policies.ts';
+import { installPolicies } from './support/install-policies.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { APPLY, createNamespace, listAll, mustRequest, pathOf, read, remove } from './world/api.ts';
 import { runInProcess, tickAt } from './world/command-line.ts';
 
-const RELEASED_POLICY = 'test/fixtures/calendars/handover-policy-0.7.0.yaml';
 const DAY = 86_400;
 const MIDNIGHT = (Math.floor(Date.now() / 1000 / DAY) + 2) * DAY;
 
@@ -83,28 +82,6 @@ async function removesDeclaredRecord(): Promise<void> {
   expect(await record()).toBeUndefined();
 }
 
-/** A tick's status write is the same request as in 0.7.0: it has the manager minutehand and no annotations. */
-async function afterRollback(): Promise<void> {
-  const { apply, tick, record, slots, live } = await scheduleIn('rollback', 'CronJob');
-  await apply({ cron: '0 1 * * *' });
-  await tick(1);
-  const owners = (await live()).metadata?.managedFields?.filter((one) =>
-    JSON.stringify(one).includes(NEXT_SLOT_ANNOTATION),
-  );
-  expect(owners).toMatchObject([{ manager: 'minutehand-calendar', subresource: 'status' }]);
-
-  await mustKubectl(server, ['apply', '--server-side', '-f', RELEASED_POLICY]);
-  const denial = 'the annotations of a CronJob must not change';
-  await until('the released policy takes effect', async () => {
-    const { stderr } = await tick(25, '--dry-run=server');
-    return stderr.includes(denial) ? true : undefined;
-  });
-  expect((await tick(25)).stderr).toContain(denial);
-  expect((await live()).status).toMatchObject({ lastScheduleTime: timeOf(25) });
-  expect(await slots()).toEqual([timeOf(1), timeOf(25)]);
-  expect(await record()).toBe(timeOf(25));
-}
-
 describeOnServer('the next-slot record, with the shipped roles and policies', () => {
   beforeAll(async () => {
     server = await sharedServer();
@@ -117,5 +94,4 @@ describeOnServer('the next-slot record, with the shipped roles and policies', ()
   test.each(['CronJob', 'Plan'])('of a %s survives applies, and is removed after the calendar', keepsRecord);
   test('survives a status write of the CronJob controller', survivesController);
   test('is removed although another manager has written it', removesDeclaredRecord);
-  test("is denied by 0.7.0's policy, which still admits the run and the status", afterRollback);
 });

@@ -1,22 +1,18 @@
 /** A concurrency group under the chart's roles, policies, Lease and history, with the real CronJob and Job controllers. */
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { BACKUP_JOB, PLAN } from '#backups/api/resources.ts';
-import { NEXT_SLOT_ANNOTATION } from '#core/object/annotations.ts';
-import { apiVersionOf } from '#core/object/resource.ts';
+import { BACKUP_JOB } from '#backups/api/resources.ts';
 import { shardIndex } from '#core/reconcile/shard.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';
-import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { faults, type ProxiedRequest } from '#test/support/fault-proxy.ts';
 import { memberObjects } from '#test/support/group-members.ts';
 import { HELM } from '#test/support/helm.ts';
 import { IS_LONG, TIMEOUT_FACTOR } from '#test/support/test-length.ts';
-import { released } from './chart-life/release.ts';
 import type { ApiServer } from './support/api-server.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { APPLY, listAll, patchStatus, pathOf, read } from './world/api.ts';
+import { listAll, patchStatus } from './world/api.ts';
 import {
   createsRun,
   installShardedChart,
@@ -116,40 +112,10 @@ async function expectRecords(slots: readonly number[], runs: readonly string[]):
     }
 }
 
-/** Applies these fields to the status subresource with the ticks' account. */
-function applyAsTick(
-  type,
-  name: string,
-  query: string,
-  { annotations, status }: { annotations?: object; status?: object },
-) {
-  const path = pathOf({ type, namespace: NAMESPACE, name }, 'status');
-  const body = JSON.stringify({
-    apiVersion: apiVersionOf(type),
-    kind: type.kind,
-    metadata: { name, annotations },
-    status,
-  });
-  return fetch(`${chart.proxy.url}${path}?force=true&${query}`, {
-    method: 'PATCH',
-    headers: { 'content-type': APPLY },
-    body,
-  });
-}
-
-/** The policy of 0.7.0 denies the record of the next slot. */
-async function isEarlierPolicyInForce(): Promise<boolean> {
-  const annotations = { [NEXT_SLOT_ANNOTATION]: 'none' };
-  const response = await applyAsTick(CRON_JOB, 'report', 'fieldManager=minutehand-calendar&dryRun=All', {
-    annotations,
-  });
-  return (await response.text()).includes('ValidatingAdmissionPolicy');
-}
-
 function define() {
   beforeAll(async () => {
     server = await sharedServer();
-    chart = await installShardedChart(server, released('0.7.0'));
+    chart = await installShardedChart(server);
     await chart.createSchedules(memberObjects(MEMBERS, NAMESPACE));
   }, 300_000);
   afterAll(() => chart?.proxy.close());
@@ -178,23 +144,6 @@ function define() {
     },
     900_000 * TIMEOUT_FACTOR,
   );
-
-  test("after a rollback to 0.7.0, its policies accept its ticks' status writes on schedules with a recorded next slot", async () => {
-    await chart.helm('rollback', '1');
-    expect(await isEarlierPolicyInForce()).toBe(true);
-    for (const [type, name] of [
-      [CRON_JOB, 'report'],
-      [PLAN, 'dump'],
-    ] as const) {
-      const { metadata } = await read(server, { type, namespace: NAMESPACE, name });
-      const slot = metadata.annotations[NEXT_SLOT_ANNOTATION];
-      expect(slot).toMatch(/^\d{4}-/);
-      const response = await applyAsTick(type, name, 'fieldManager=minutehand', {
-        status: { lastScheduleTime: slot },
-      });
-      expect(response.status, await response.text()).toBe(200);
-    }
-  }, 300_000);
 }
 
 describe.skipIf(!HELM)('with helm', () => {

@@ -14,7 +14,7 @@ import { request } from './support/request.ts';
 import { isOlderThan, needsKubernetes, SINCE } from './support/server-version.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
-import { createNamespace, listAll, mustRequest } from './world/api.ts';
+import { createNamespace, mustRequest } from './world/api.ts';
 import { runInProcess, tickAt } from './world/command-line.ts';
 import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
 import { requestsSentTo } from './world/sent.ts';
@@ -89,7 +89,7 @@ describeOnServer('a history above the size limit', () => {
     expect(new Set(lists.map(({ objectRef }) => objectRef?.namespace))).toEqual(new Set([NAMESPACE]));
   });
 
-  test('verify names the Backup on its Plan, and a tick finds it without paging', async (context) => {
+  test('verify labels the Backup, and a tick finds it without paging', async (context) => {
     needsKubernetes(context, SINCE.selectableFields);
     const { kubeconfig, folder } = await sharedServer();
     const name = `app-2-${SLOT / 60 - 5 * 240}`;
@@ -97,12 +97,7 @@ describeOnServer('a history above the size limit', () => {
     await writeFile(config, 'jobDriver: manage\n');
     const verify = await run('verify', kubeconfig, NOW, `backup/${name}`, '-n', NAMESPACE);
     const patched = verify.requests.filter(({ verb }) => verb === 'patch');
-    expect(patched.map(({ objectRef }) => objectRef?.resource)).toEqual(['backups', 'plans']);
-    const plans = await listAll(await sharedServer(), PLAN, NAMESPACE);
-    const hints = plans.flatMap(
-      ({ metadata }) => metadata.annotations?.['minutehand.dev/last-manual-verify'] ?? [],
-    );
-    expect(hints).toEqual([name]);
+    expect(patched.map(({ objectRef }) => objectRef?.resource)).toEqual(['backups']);
     const { document, requests } = await run('plan', kubeconfig, NOW, '--config', config);
     expect(document.works).toContainEqual(expect.objectContaining({ kind: 'Backup', name }));
     expect(requests.filter(({ requestURI }) => requestURI.includes('continue='))).toEqual([]);

@@ -22,7 +22,7 @@ const CONTENTS = [
 ];
 
 /** Starts a cluster with the bucket and BackupClasses of a release, suspended Plans and no Backups. */
-async function upgradedSite(release: string, strategies: string, skip: TestContext['skip']) {
+async function upgradedSite(release: string, skip: TestContext['skip']) {
   skip(MISSING.length > 0, `needs ${MISSING.join(', ')}`);
   const reason = missingReason(readAssets());
   skip(reason !== undefined, reason);
@@ -39,9 +39,6 @@ async function upgradedSite(release: string, strategies: string, skip: TestConte
   const now = Math.max(Date.now(), ...backups.map(({ spec }) => Date.parse(spec.takenAt) + 60_000));
   const site = await installSite(server, services, Math.floor(now / 1000));
   await mustKubectl(server, ['apply', '-f', join(directory, 'strategies/statefulsets.yaml')]);
-  if (strategies === 'released')
-    for (const name of ['postgres-s3', 'redis-s3'])
-      await mustKubectl(server, ['replace', '-f', join(directory, `strategies/${name}.yaml`)]);
   await site.kubectl('annotate plans --all minutehand.dev/suspend=true');
   await cp(join(directory, 'bucket'), bucket, { recursive: true });
 
@@ -87,65 +84,56 @@ async function upgradedSite(release: string, strategies: string, skip: TestConte
   return { site, services, backups, slots, createBackups, expectRestores, expectDeletion };
 }
 
-test.for(['current', 'released'])(
-  'the %s strategies restore and delete the Backups of a7072dc9',
-  async (strategies, { skip }) => {
-    const { createBackups, expectRestores, expectDeletion } = await upgradedSite('0.2.0', strategies, skip);
-    await createBackups();
-    // The release keeps tables that are not in the dump, and does not need the owner's role.
-    await expectRestores(true);
-    await expectDeletion();
-  },
-);
+test("today's strategies restore and delete the Backups of a7072dc9", async ({ skip }) => {
+  const { createBackups, expectRestores, expectDeletion } = await upgradedSite('0.2.0', skip);
+  await createBackups();
+  // The release keeps tables that are not in the dump, and does not need the owner's role.
+  await expectRestores(true);
+  await expectDeletion();
+});
 
-test.for(['current', 'released'])(
-  'the %s strategies import, restore, test and delete the Backups of 56adae44',
-  async (strategies, { skip }) => {
-    const release = '0.2.0-56adae44';
-    const { site, services, backups, slots, ...steps } = await upgradedSite(release, strategies, skip);
-    await addPassphrase(site, services.secrets);
-    const stringData = services.secrets['backup-s3'];
-    await site.kubectl('apply -f -', {
-      apiVersion: 'v1',
-      kind: 'Secret',
-      metadata: { name: 'backup-s3' },
-      stringData,
-    });
-    const expectTestsToPass = async (slot: string) => {
-      const since = site.now * 1000;
-      const tested = ['orders', 'sessions'].map((plan) => `${plan}-${slot}`);
-      for (const name of tested) await site.minutehand(`verify backup/${name}`);
-      expect(await site.sweep()).toEqual([]);
-      const passed = JSON.parse(await site.minutehand('get backups -o json')).backups.filter(
-        ({ verification }) =>
-          verification?.result === 'Passed' && Date.parse(verification.completedAt) > since,
-      );
-      expect(passed.map(({ name }) => name)).toEqual(expect.arrayContaining(tested));
-    };
-
-    vi.stubEnv('PATH', PATH);
-    onTestFinished(() => void vi.unstubAllEnvs());
-    await site.minutehand('import backups');
+test("today's strategies import, restore, test and delete the Backups of 56adae44", async ({ skip }) => {
+  const release = '0.2.0-56adae44';
+  const { site, services, backups, slots, ...steps } = await upgradedSite(release, skip);
+  await addPassphrase(site, services.secrets);
+  const stringData = services.secrets['backup-s3'];
+  await site.kubectl('apply -f -', {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: 'backup-s3' },
+    stringData,
+  });
+  const expectTestsToPass = async (slot: string) => {
+    const since = site.now * 1000;
+    const tested = ['orders', 'sessions'].map((plan) => `${plan}-${slot}`);
+    for (const name of tested) await site.minutehand(`verify backup/${name}`);
     expect(await site.sweep()).toEqual([]);
-    expect(await site.list(BACKUP)).toMatchObject(
-      backups.map(
-        ({ metadata: { name }, spec: { applicationRef, planRef }, status: { phase, artifact } }) => ({
-          metadata: { name },
-          spec: { applicationRef, planRef },
-          status: { phase, artifact },
-        }),
-      ),
+    const passed = JSON.parse(await site.minutehand('get backups -o json')).backups.filter(
+      ({ verification }) => verification?.result === 'Passed' && Date.parse(verification.completedAt) > since,
     );
-    await expectTestsToPass(slots[1]);
-    await site.kubectl('delete backups,jobs --all');
+    expect(passed.map(({ name }) => name)).toEqual(expect.arrayContaining(tested));
+  };
 
-    // The results of the release's restore tests are read, and stay as they are.
-    await steps.createBackups();
-    expect(await site.sweep()).toEqual([]);
-    expect(missingFacts(released(`${release}/get-backups`), await backupFacts(site))).toEqual([]);
-    await steps.expectRestores(false);
-    expect(await services.sql(`select tableowner from pg_tables where tablename = 'orders'`)).toBe('clerk');
-    await expectTestsToPass(slots[0]);
-    await steps.expectDeletion();
-  },
-);
+  vi.stubEnv('PATH', PATH);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  await site.minutehand('import backups');
+  expect(await site.sweep()).toEqual([]);
+  expect(await site.list(BACKUP)).toMatchObject(
+    backups.map(({ metadata: { name }, spec: { applicationRef, planRef }, status: { phase, artifact } }) => ({
+      metadata: { name },
+      spec: { applicationRef, planRef },
+      status: { phase, artifact },
+    })),
+  );
+  await expectTestsToPass(slots[1]);
+  await site.kubectl('delete backups,jobs --all');
+
+  // The results of the release's restore tests are read, and stay as they are.
+  await steps.createBackups();
+  expect(await site.sweep()).toEqual([]);
+  expect(missingFacts(released(`${release}/get-backups`), await backupFacts(site))).toEqual([]);
+  await steps.expectRestores(false);
+  expect(await services.sql(`select tableowner from pg_tables where tablename = 'orders'`)).toBe('clerk');
+  await expectTestsToPass(slots[0]);
+  await steps.expectDeletion();
+});

@@ -1,4 +1,4 @@
-/** Reads the Backups, records and strategies of every release. The slow tests also run their pods. */
+/** Reads the Backups and records of every release. The slow tests also run their pods. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { execa } from 'execa';
@@ -23,7 +23,7 @@ import { variablesOf } from '#test/backups/driver/support/storage-site.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { shippedStrategies } from '#tools/gen/strategies.ts';
 import { backupFacts } from './backups.ts';
-import { missingFacts, RELEASED, readAll, released, releasesSince, unpacked } from './interfaces.ts';
+import { missingFacts, NEWEST, RELEASED, readAll, released, releasesSince, unpacked } from './interfaces.ts';
 import { run } from './recordings.ts';
 
 const STRATEGIES = shippedStrategies();
@@ -70,15 +70,6 @@ function identityOf(backup) {
   return { key, writer, applicationRef, planRef, artifact };
 }
 
-function postgresStrategyOf(release: string) {
-  const text = isPacked(release)
-    ? Object.entries<string>(unpacked(`${release}/strategies`)).find(([name]) =>
-        name.includes('postgres-s3'),
-      )[1]
-    : readAll(RELEASED, `${release}/strategies/postgres-s3.yaml`);
-  return objectsOf(text).find(({ kind }) => kind === 'JobBackupStrategy');
-}
-
 function restoreOf(backup, strategies: readonly object[]) {
   const { kind, name } = backup.spec.applicationRef;
   const object = { apiVersion: 'apps/v1', kind, metadata: { name, namespace: 'shop' } };
@@ -86,10 +77,6 @@ function restoreOf(backup, strategies: readonly object[]) {
   const plan = planOrder({ objects: [order, backup, ...strategies], live: { state: 'found', object } });
   return createdObject(plan, 'Job');
 }
-
-const withoutScheme = (value = '') => value.replace('s3://', '');
-/** The strategies of 0.2.0 have a path where later ones have a URI. */
-const pathsIn = (job) => Object.values<string>(variablesOf(job)).map(withoutScheme);
 
 describe.each(releasesSince('0.2.0'))('%s', (release) => {
   test('an import of its bucket gives each Backup its name, Plan, artifact and writer', async () => {
@@ -105,16 +92,15 @@ describe.each(releasesSince('0.2.0'))('%s', (release) => {
     const uris = backups.map((one) => variablesOf(restoreOf(one, STRATEGIES)).URI);
     expect(uris).toEqual(backups.map(({ status }) => status.artifact.uri));
   });
+});
 
-  test('a copy of its PostgreSQL strategy gives Jobs for a backup and a restore', () => {
-    const copy = postgresStrategyOf(release);
-    const plan = planOrder({ objects: [backupJob(), backupClass(), strategy(copy.spec)] });
-    expect(pathsIn(createdObject(plan, 'Job'))).toContainEqual(
-      expect.stringMatching(/^silver\/shop\/.+\.pgdump$/),
-    );
-    const backup = backupsOf(release).find(({ spec }) => spec.planRef.name === 'orders');
-    expect(pathsIn(restoreOf(backup, [copy]))).toContain(withoutScheme(backup.status.artifact.uri));
-  });
+test("a copy of the newest release's PostgreSQL strategy gives Jobs for a backup and a restore", () => {
+  const text = unpacked(`${NEWEST}/strategies`)['postgres-s3.yaml'];
+  const copy = objectsOf(text).find(({ kind }) => kind === 'JobBackupStrategy');
+  const plan = planOrder({ objects: [backupJob(), backupClass(), strategy(copy.spec)] });
+  expect(variablesOf(createdObject(plan, 'Job')).URI).toMatch(/^s3:\/\/silver\/shop\/.+\.pgdump$/);
+  const backup = backupsOf(NEWEST).find(({ spec }) => spec.planRef.name === 'orders');
+  expect(variablesOf(restoreOf(backup, [copy])).URI).toBe(backup.status.artifact.uri);
 });
 
 test.each(releasesSince('0.2.0-56adae44'))(

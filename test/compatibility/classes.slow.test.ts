@@ -10,7 +10,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { withRepetitions } from '#test/support/test-length.ts';
 import { backupFacts } from './backups.ts';
 import { chartClasses, contents, DESK, objectsOf, PLANS, plan, startClassSite } from './class-site.ts';
-import { missingFacts, RELEASED, released, releasesSince, unpacked } from './interfaces.ts';
+import { missingFacts, NEWEST, RELEASED, released, releasesSince, unpacked } from './interfaces.ts';
 import { testedReleases } from './tested-releases.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
@@ -67,7 +67,7 @@ function defineRelease(release: string) {
     expect(await passedTests(since)).toBe(PLANS.length);
   });
 
-  const storages = withRepetitions([], ['s3', 'volume']);
+  const storages = withRepetitions([], release === NEWEST ? ['s3', 'volume'] : []);
   test.each(storages)('a copy of its %s strategies backs up, tests and restores', async (storage) => {
     const objects = Object.values<string>(unpacked(`${release}/strategies`)).flatMap(objectsOf);
     const copies = objects.filter(({ kind }) => kind === 'BackupClass');

@@ -1,8 +1,4 @@
-/**
- * Holds every commit to the releases 0.1.0 (df14d49), 0.2.0 (both a7072dc9 and 56adae44), 0.3.0 (12aafbc0),
- * 0.4.0 (90aea41f), 0.5.0 (3b259523), 0.6.0 (ddc4c1f1), 0.7.0 (65c9f46a), 0.8.0 (6c0fee53)
- * and 0.9.0 (43a69151). Additions pass; removals and renames fail.
- */
+/** Holds every commit to the newest release's interfaces, and to what every release has stored. */
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { diffFacts } from './diffs.ts';
@@ -16,7 +12,7 @@ import {
   RELEASES,
   type Run,
   released,
-  releasesSince,
+  releasesWith,
   storedFacts,
 } from './interfaces.ts';
 import { continueFrom } from './notifications.ts';
@@ -82,7 +78,7 @@ describe.each(WITH_NEW_LEASE)('the notification Lease of %s', (release) => {
   });
 });
 
-describe.each(RELEASES.slice(3))('the run history of %s', (release) => {
+describe.each(releasesWith('history'))('the run history of %s', (release) => {
   const { objects, facts } = released(`${release}/history`);
 
   test('is read whole, and a later tick adds to it', async () => {
@@ -97,7 +93,7 @@ describe.each(RELEASES.slice(3))('the run history of %s', (release) => {
   });
 });
 
-test.each(releasesSince('0.5.0'))('status shows the log lines in the history of %s', async (release) => {
+test.each(['0.5.0'])('status shows the log lines in the history of %s', async (release) => {
   const facts = await historyFacts(released(`${release}/history`).objects);
   expect(facts['export as stored']).toContain('.logTail[] = ENOSPC');
   expect(facts['report an hour later']).toContain('.slots.5.logTail[] = ENOSPC');

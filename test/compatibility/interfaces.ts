@@ -1,6 +1,6 @@
 /** Describes the public interfaces of one build as lists of facts. A later build must keep every fact. */
 import { once } from 'node:events';
-import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -53,6 +53,8 @@ export const RELEASES = [
 ];
 export const RELEASED = join(import.meta.dirname, 'released');
 
+export const NEWEST = RELEASES[RELEASES.length - 1];
+
 export const releasesSince = (first: string): string[] => RELEASES.slice(RELEASES.indexOf(first));
 
 /** Reads a recording. It is null if the release has none of this name. */
@@ -65,11 +67,16 @@ export function unpacked(name: string) {
   return JSON.parse(brotliDecompressSync(readFileSync(join(RELEASED, `${name}.json.br`))).toString());
 }
 
-/** Reads a fixture, with the files that it shares with the release before it. */
+/** The releases that have this recording. One that has stored the same as another release has none. */
+export const releasesWith = (name: string): string[] =>
+  RELEASES.filter((one) => existsSync(join(RELEASED, one, `${name}.yaml`)));
+
+/** Reads a fixture, with the files that it shares with the recording before it. */
 export function releasedFixture(release: string, name: string) {
   const fixture = released(`${release}/${name}`);
   if (fixture.unchanged === undefined) return fixture;
-  const { files } = releasedFixture(RELEASES[RELEASES.indexOf(release) - 1], name);
+  const recorded = releasesWith(name);
+  const { files } = releasedFixture(recorded[recorded.indexOf(release) - 1], name);
   for (const path of fixture.unchanged) fixture.files[path] = files[path];
   return fixture;
 }

@@ -1,6 +1,6 @@
 /**
- * Records the last release in RELEASES: `node test/compatibility/record.ts BUILT_CHECKOUT`. The checkout also needs
- * `npm run build:types`. Write values.yaml yourself, and changes.yaml if `diff` has new fields or guards. Put the result of
+ * Records the last release in RELEASES: `node test/compatibility/record.ts BUILT_CHECKOUT`.
+ * Write values.yaml yourself, and changes.yaml if `diff` has new fields or guards. Put the result of
  * `helm package` into test/fixtures/released-charts.
  * Never record to make the test pass.
  */
@@ -47,7 +47,6 @@ import { recordMysql } from './record-mysql.ts';
 import { recordRestores } from './record-restores.ts';
 import { recordScheduling } from './record-scheduling.ts';
 import { recordSummary } from './summary.ts';
-import { exportedShapes } from './types.ts';
 
 const CONFIG = 'cronJob: manage\nsnapshotPolicy: {retention: manage}\n';
 const EVERY_SETTING = `${CONFIG}etcdDefragPolicy: manage
@@ -121,7 +120,6 @@ await packOnce('restores', () => recordRestores(root));
 await packOnce('mongodb', () => recordMongodb(root));
 await packOnce('identities', () => recordIdentities(root));
 pack('program', recordProgram(root));
-pack('types', await exportedShapes(join(root, 'dist/types/index.d.ts')));
 pack('strategies', manifestsIn(join(root, 'examples/strategies')));
 pack('examples', await recordExamples(run, root));
 const { simulatedCluster } = await import(join(root, 'test/app/history/cluster.ts'));

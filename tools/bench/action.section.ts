@@ -5,8 +5,6 @@ import { execa } from 'execa';
 import { parse } from 'yaml';
 import type { Section } from './section.ts';
 
-const RELEASE = '12aafbc0';
-
 /** Runs the Action's shell steps before the comparison, and starts the program once. Returns the milliseconds. */
 async function prepare(directory: string, restore?: () => Promise<unknown>): Promise<number> {
   const read = (name: string): string => readFileSync(join(directory, name), 'utf8');
@@ -32,15 +30,14 @@ async function prepare(directory: string, restore?: () => Promise<unknown>): Pro
   return performance.now() - start;
 }
 
-/** The times with empty caches and, for HEAD, with an archive like that of actions/cache. */
-async function measure(commit: string): Promise<readonly number[]> {
+/** The times with empty caches and with an archive like that of actions/cache. */
+async function measure(): Promise<readonly number[]> {
   const cwd = mkdtempSync(join(tmpdir(), 'minutehand-bench-'));
   try {
     mkdirSync(join(cwd, 'action'));
-    await execa`git archive --output=${cwd}/action.tar ${commit}`;
+    await execa`git archive --output=${cwd}/action.tar HEAD`;
     await execa({ cwd })`tar -xf action.tar -C action`;
     const cold = await prepare(cwd);
-    if (commit === RELEASE) return [cold];
     await execa({ cwd })`tar --zstd --remove-files -cf cache.tzst minutehand`;
     return [cold, await prepare(cwd, () => execa({ cwd })`tar -xf cache.tzst`)];
   } finally {
@@ -48,14 +45,14 @@ async function measure(commit: string): Promise<readonly number[]> {
   }
 }
 
-/** Compares the committed Action with that of 0.3.0. It needs zstd, and leaves out the transfers of GitHub's cache. */
+/** Measures the committed Action. It needs zstd, and leaves out the transfers of GitHub's cache. */
 export function actionSection(rounds: number): Section {
   return {
     name: 'action',
     run: async () => {
       const times: number[][] = [];
-      while (times.length < rounds) times.push([...(await measure(RELEASE)), ...(await measure('HEAD'))]);
-      return ['0.3.0', 'empty caches', 'cached program'].map((subject, index) => ({
+      while (times.length < rounds) times.push([...(await measure())]);
+      return ['empty caches', 'cached program'].map((subject, index) => ({
         scenario: 'until the program has started',
         subject,
         runs: times.flatMap((round) => round[index] ?? []),

@@ -50,10 +50,7 @@ resource only with the difference between two of its own manifests. It would suc
 {{- $isApplied := and (hasPrefix "v4" $.root.Capabilities.HelmVersion.Version) (regexMatch `"manager":"helm[^"]*","operation":"Apply"` (toJson .metadata)) }}
 {{- /* The server adds the default of backoffLimit. */}}
 {{- $differs := and $spec (not $isApplied) (ne (toJson (omit .spec "backoffLimit")) (toJson $spec)) }}
-{{- $isOwned := include "minutehand.owns" (dict "root" $.root "object" .) }}
-{{- /* The first revision with backups of 0.3.0 and 0.4.0 left its objects out of the manifest. */}}
-{{- $isLeftOut := and $isOwned (hasKey $annotations "helm.sh/hook") (not (and $spec $isApplied)) }}
-{{- if or $isLeftOut (and $differs (not (hasKey $annotations "meta.helm.sh/release-name"))) }}
+{{- if and $differs (not (hasKey $annotations "meta.helm.sh/release-name")) }}
 {{- $outside = append $outside $name }}
 {{- else if and $differs $failedSince $hasGoodRevision }}
 {{- range .metadata.managedFields }}

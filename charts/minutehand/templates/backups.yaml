@@ -3,18 +3,6 @@
 {{- with $destination := include "minutehand.destination" . }}
 {{- $source := $.Files.Get "files/backups.yaml" | fromYaml }}
 {{- $backups := deepCopy $.Values.backups }}
-{{- if not (and $backups.storageImage $backups.applications) }}
-{{- /* --reuse-values replaces this chart's defaults with those of the earlier chart, and 0.2.0 had none for backups. */}}
-{{- range $name, $class := $backups.classes }}{{ $_ := set $source.defaults.classes $name $class }}{{ end }}
-{{- $backups = merge (omit $backups "classes") $source.defaults }}
-{{- end }}
-
-{{- /* Up to 0.6.0, users wrote this class themselves. One that they have applied without the chart stays theirs. */}}
-{{- if and (eq (dig "type" "" (($backups.classes).mongodb | default dict)) "mongodb") ($.Capabilities.APIVersions.Has "backups.cozystack.io/v1alpha1/BackupClass") }}
-{{- with lookup "backups.cozystack.io/v1alpha1" "BackupClass" "" "mongodb" }}
-{{- if not (include "minutehand.owns" (dict "root" $ "object" .)) }}{{ $_ := unset $backups.classes "mongodb" }}{{ end }}
-{{- end }}
-{{- end }}
 
 {{- $placeholder := "[{](version|newerVersion)[}]" }}
 {{- range $name, $class := $backups.classes }}
@@ -22,7 +10,7 @@
 {{- $type := get $source.types $class.type }}
 {{- $parameters := mergeOverwrite dict $type.parameters (pick $backups (eq $destination "s3" | ternary "bucket" "claim")) ($backups.parameters | default dict) (pick $class "image") ($class.parameters | default dict) }}
 {{- $ownDestination := $destination }}
-{{- /* Beside a claim, a bucket without a store's name has no effect, as in the releases up to 0.9.0. */}}
+{{- /* Beside a claim, a bucket without a store's name has no effect. */}}
 {{- if include "minutehand.namesStore" (dict "class" $name "bucket" $parameters.bucket "patterns" $source.buckets) }}
 {{- $ownDestination = "s3" }}
 {{- $_ := unset $parameters "claim" }}
@@ -51,7 +39,7 @@
 {{- end }}
 
 {{- $allScripts := (index $.Subcharts "backup-scripts").Files.Get "scripts.yaml" | fromYaml }}
-{{- $storageImage := include "minutehand.image" (dict "root" $ "image" $backups.storageImage) }}
+{{- $storageImage := include "minutehand.image" (dict "root" $ "image" (required "backups.storageImage is empty; in place of --reuse-values, use --reset-then-reuse-values" $backups.storageImage)) }}
 {{- $officialImages := include "minutehand.image" (dict "root" $ "image" "docker.io/library/") }}
 {{- /* Older Backups need their strategy also after a change of the classes or the destination. */}}
 {{- range $name, $spec := $source.strategies }}
@@ -61,7 +49,7 @@
 {{- end }}
 {{- if include "minutehand.assignsUsers" $ }}{{ include "minutehand.removePasswd" $spec }}{{ end }}
 {{- /* The strategies have default images for a class that names none. */}}
-{{- $text := toYaml $spec | replace "docker.io/library/" $officialImages | replace $source.defaults.storageImage $storageImage }}
+{{- $text := toYaml $spec | replace "docker.io/library/" $officialImages | replace $source.storageImage $storageImage }}
 {{- $_ := set $strategies $name (set (fromYaml $text) "scripts" $scripts) }}
 {{- end }}
 

@@ -4,6 +4,8 @@
 {{- $toApply := list }}
 {{- $previous := lookup "v1" "ConfigMap" .Release.Namespace "minutehand-crds" | dig "data" "names" "" | splitList " " }}
 {{- $oldVersion := lookup "v1" "ConfigMap" .Release.Namespace "minutehand" | dig "metadata" "labels" "app.kubernetes.io/version" "" }}
+{{- /* Helm would leave the classes of those charts unchanged, and could delete a CRD with all its Backups. */}}
+{{- if regexMatch "^0\\.[1-4]\\." $oldVersion }}{{ fail (printf "the release has version %s; upgrade it to 0.10.0 first, which keeps all Backups" $oldVersion) }}{{ end }}
 
 {{- range .Files.Get "files/crds.yaml" | fromYamlArray }}
 {{- $name := .crd.metadata.name }}
@@ -30,10 +32,8 @@
 ---
 {{ toYaml .crd }}
 {{- else if $live }}
-{{- /* Charts before 0.4.0 kept no list. A CRD of theirs that was replaced still names Helm as a field manager. */}}
-{{- $wasUnlisted := and (regexMatch "^0\\.[23]\\." $oldVersion) (or $isListed (not $hasOperator)) (contains `"manager":"helm` (toJson $live.metadata)) }}
 {{- /* Helm deletes a CRD that leaves the release unless the live object says "keep". Replacing a CRD removes that. */}}
-{{- if and (or (has $name $previous) $wasUnlisted) (ne (dig "annotations" "helm.sh/resource-policy" "" $live.metadata) "keep") }}
+{{- if and (has $name $previous) (ne (dig "annotations" "helm.sh/resource-policy" "" $live.metadata) "keep") }}
 {{- fail (printf "the CRD %s was replaced, and this upgrade would delete it with all its objects; run kubectl annotate crd %s helm.sh/resource-policy=keep" $name $name) }}
 {{- end }}
 {{- end }}

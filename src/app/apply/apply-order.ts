@@ -132,7 +132,7 @@ function adjustedStatus(
   return { ...change, fields: step.without(missing) };
 }
 
-/** Warns about an optional write that an earlier release's roles or policies deny. Returns whether it was denied. */
+/** Warns about an optional write that a role or a policy denies. Returns whether it was denied. */
 function skipIfDenied(
   progress: Progress<OrderChanges>,
   change: OrderChange,

@@ -4,7 +4,6 @@ import { kindAndName, matchesType, warnOutsideContext } from '#app/query/object-
 import { invalidOptions, rejected, type UseCaseResult } from '#app/result.ts';
 import {
   ACTIVE_LABEL,
-  VERIFY_HINT_ANNOTATION,
   VERIFY_PARAMETERS_ANNOTATION,
   VERIFY_REQUEST_ANNOTATION,
 } from '#backups/api/annotations.ts';
@@ -61,15 +60,6 @@ async function assertCheckIsKnown({ store, settings }: Session, { key, plan }: R
   if (typo) throw rejected(`Plan ${plan}: ${typo.what}; ${typo.fix}`);
 }
 
-/** Ticks up to 0.4.0 find a requested test in a large cluster through the Plan. The user need not be allowed to patch it. */
-async function nameOnPlan({ store, origin }: Session, { key, plan }: RestorePoint): Promise<void> {
-  if (origin !== 'cluster' || !plan) return;
-  const planKey = { ...key, kind: PLAN.kind, name: plan };
-  const read = await store.get(PLAN, planKey);
-  if (read.state !== 'found') return;
-  await store.annotate(PLAN, planKey, preconditionOf(read.object), { [VERIFY_HINT_ANNOTATION]: key.name });
-}
-
 async function request(
   session: Session,
   backup: RestorePoint,
@@ -93,7 +83,6 @@ async function request(
   const labels = { [ACTIVE_LABEL]: 'true' };
   const written = await store.annotate(BACKUP, key, preconditionOf(read.object), annotations, labels);
   if (!written.ok) throw notRequested(written.failure.message);
-  await nameOnPlan(session, backup);
 }
 
 async function awaitResult(

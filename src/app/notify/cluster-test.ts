@@ -111,16 +111,6 @@ async function uniqueSuffix({ ports }: TestHost): Promise<string> {
 }
 
 /**
- * The names for the pod's `--sink` flags. To test all sinks, it passes none, because the pod may run a release before
- * 0.10.0, which takes only one `--sink`.
- */
-function sinkFlagNames({ config }: FoundInstallation, sinks: readonly SinkSettings[]): readonly string[] {
-  const names = sinks.map(({ name }) => name);
-  const testsAllSinks = config.notifications?.sinks?.every(({ name }) => names.includes(name));
-  return testsAllSinks ? [] : names;
-}
-
-/**
  * Sends the test message to `sinks`. It copies the installation's CronJob, so it also works for an installation that
  * was not made with Helm.
  */
@@ -136,7 +126,7 @@ export async function testInCluster(
       sinks,
       `the CronJob of ${installation.name} was not found; name its namespace with -n`,
     );
-  const names = sinkFlagNames(installation, sinks);
+  const names = sinks.map(({ name }) => name);
   const job = testJobOf(cronJob, { suffix: await uniqueSuffix(host), names, waitSeconds });
   if (job === undefined)
     return unstartedTest(

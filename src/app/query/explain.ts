@@ -193,8 +193,7 @@ function whyUnscheduled(
   health: ScheduleHealth | undefined,
   isLate: boolean,
 ): { why: string; fix: string } | undefined {
-  const { unscheduled: why, unscheduledFix: fix } = health ?? {};
-  if (why && fix) return { why, fix };
+  if (health?.unscheduled) return health.unscheduled;
   return isLate ? { why: 'no tick has started its due slot', fix: 'check the log of the ticks' } : undefined;
 }
 

@@ -32,11 +32,9 @@ async function listMatching(
 
 /** @param isScanDue the hourly scan also finds the objects that need work but lack the label */
 async function listActive(reader: Reader, archive: Archive, isScanDue: boolean): Promise<Listing> {
-  const label = archive.active?.label;
-  const isActive = ({ metadata }: KubeObject): boolean =>
-    label !== undefined && metadata.labels?.[label] === 'true';
+  const { label } = archive.active;
+  const isActive = ({ metadata }: KubeObject): boolean => metadata.labels?.[label] === 'true';
   if (isScanDue) return listMatching(reader, archive, (one) => isActive(one) || archive.needsWork(one));
-  if (label === undefined) return { state: 'read', objects: [] };
   return listMatching(reader, archive, isActive, { anyOf: { label, values: ['true'] } });
 }
 
@@ -62,7 +60,7 @@ export async function withSchedulesInFull(
   archive: Archive,
 ): Promise<Observed> {
   const { type, active } = archive;
-  if (active === undefined || !isPartialListing(listingOf(before, type))) return before;
+  if (!isPartialListing(listingOf(before, type))) return before;
   const label = active.scheduleLabel;
   const { find, inNamespace } = referentsOf(before);
   const needed = active.neededInFull(before);

@@ -13,7 +13,7 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 
 /**
- * A missing permission is only a note, because the RBAC roles of earlier releases do not allow the history's Leases.
+ * A missing permission is only a note, because health works without the history.
  * The history has up to 32 pages, numbered from 0 to 31.
  */
 function historyProblem(

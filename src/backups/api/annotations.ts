@@ -58,8 +58,6 @@ export const VERIFY_QUEUE_ANNOTATION = 'minutehand.dev/verify-queue';
 export const VERIFICATION_ANNOTATION = 'minutehand.dev/verification';
 /** On a Backup: the uid of its verify or delete Job, and the reason why that Job has no working pod. */
 export const CAUSE_ANNOTATION = 'minutehand.dev/job-cause';
-/** On a Plan: the Backup of the latest manual test. */
-export const VERIFY_HINT_ANNOTATION = 'minutehand.dev/last-manual-verify';
 
 /** The label of the Backups that every tick reads, even if there are too many to list. */
 export const ACTIVE_LABEL = 'minutehand.dev/active';

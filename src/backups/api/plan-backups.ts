@@ -36,7 +36,7 @@ export function backupsIn(referents: Referents, namespace = ''): NamespaceBackup
 
 /** The Backups of a Plan that were read. With too many to list, these are the active ones and a few others. */
 export function knownBackupsOf(referents: Referents, namespace: string, plan: string): readonly KubeObject[] {
-  return indexOf(referents.known?.(BACKUP, namespace) ?? []).byPlan.get(plan) ?? [];
+  return indexOf(referents.known(BACKUP, namespace)).byPlan.get(plan) ?? [];
 }
 
 function indexOf(backups: readonly KubeObject[]): NamespaceBackups {

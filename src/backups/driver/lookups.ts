@@ -18,7 +18,6 @@ import { JOB } from '#kubernetes/api/resources.ts';
 import { isTerminating } from './job/job-state.ts';
 import { hasScript } from './job/pod-settings.ts';
 import { BACKUP_ORDER, RESTORE_ORDER } from './order/order.ts';
-import { hintedBackup } from './stored/restore-test.ts';
 import { checkJobName } from './stored/storage-check.ts';
 
 /** Finished orders need no further reads, unless they are terminating and may have a finalizer. */
@@ -99,6 +98,5 @@ export function lookups(observed: Observed): readonly Lookup[] {
     ...lookupsOfOrders(observed),
     ...lookupsOfPrevious(observed),
     ...openChecks(observed).map(({ job }) => job),
-    ...objectsOf(observed, PLAN).flatMap(({ object }) => hintedBackup(object)),
   ];
 }

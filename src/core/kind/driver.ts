@@ -239,8 +239,7 @@ export interface Archive {
   readonly sweptWith: readonly ResourceType[];
   /** Selects the objects that the hourly cluster-wide scan keeps. */
   readonly needsWork: (object: KubeObject) => boolean;
-  /** Without it, ticks between the sweeps read none of the objects. */
-  readonly active?: ActiveObjects;
+  readonly active: ActiveObjects;
 }
 
 /** How a tick finds the objects of an archive that cannot wait for a sweep. */

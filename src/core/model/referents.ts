@@ -22,7 +22,7 @@ export interface Referents {
   /** At least the unfinished orders of a namespace. A tick may have left out the finished ones. */
   readonly unfinished: (type: ResourceType, namespace: string) => ReferentList;
   /** The objects of a namespace that were read. Others may exist. */
-  readonly known?: (type: ResourceType, namespace: string) => readonly KubeObject[];
+  readonly known: (type: ResourceType, namespace: string) => readonly KubeObject[];
 }
 
 interface NamespaceIndex {

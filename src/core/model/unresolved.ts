@@ -58,10 +58,6 @@ export interface UnresolvedInput extends Unresolved {
   readonly isBehindFailedBuild?: boolean;
   /** The file belongs to a tool that only `--renderer` runs. */
   readonly needsRenderer?: boolean;
-  /** @deprecated It is never set. The library's released types have it. */
-  readonly hasNoDeployer?: boolean;
-  /** @deprecated The same applies. */
-  readonly isMoved?: boolean;
   readonly placeOf?: (path: FieldPath) => Place | undefined;
 }
 

@@ -119,7 +119,7 @@ function foreignSyntax(element: string, spec: FieldSpec, dialect: Dialect): Reas
   if (extendedDayOf(spec.name, upper, dialect))
     return ['`L`, `LW` and `B` must be upper case', `use \`${upper}\``];
   if (!extendedDays && extendedDayOf(spec.name, upper, CALENDAR_DIALECT)) return PLAIN_DAYS_ONLY;
-  const counted = dialect.lastWorkday ? countedDayReason(element, spec) : undefined;
+  const counted = dialect.calendarDays ? countedDayReason(element, spec) : undefined;
   if (counted !== undefined) return counted;
   if (upper === 'LW' && spec.name === 'day of month')
     return ['this field does not support `LW`', CALENDAR_FIX];

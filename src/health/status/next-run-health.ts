@@ -131,20 +131,20 @@ function withDoubts(health: Health, facts: NextRunFacts): Health {
   return withRemark(health, open);
 }
 
-function whyUnscheduled(problems: readonly StartProblem[]): Pick<RunFacts, 'unscheduled' | 'unscheduledFix'> {
+function whyUnscheduled(problems: readonly StartProblem[]): RunFacts['unscheduled'] {
   const found = problems.filter(({ effect }) => effect === 'ignored' || effect === 'stopped');
-  if (found.length === 0) return {};
+  if (found.length === 0) return undefined;
   const fixes = found.map(
     ({ effect, fix }) => fix ?? (effect === 'stopped' ? 'run Minutehand again' : 'change that configuration'),
   );
-  return { unscheduled: found.map(({ what }) => what).join('; '), unscheduledFix: fixes.join('; ') };
+  return { why: found.map(({ what }) => what).join('; '), fix: fixes.join('; ') };
 }
 
 /** Adds stopped ticks, and the doubts that no success has settled. */
 export function withUncertainStart(health: Health, facts: NextRunFacts): Health {
   const { problems } = facts;
   if (problems.length === 0) return health;
-  const row = { ...health, ...whyUnscheduled(problems) };
+  const row = { ...health, unscheduled: whyUnscheduled(problems) };
   if (STATE_BY_REASON[health.reason] === 'suspended') return row;
   const idle = textOf(problems, 'stopped', 'late');
   if (!idle) return withDoubts(row, facts);

@@ -22,7 +22,7 @@ export function withStagingProblem(
   const { staging } = kind.backups?.storage ?? {};
   if (staging === undefined || !mayAwaitStaging(row)) return row;
   const { namespace = '', uid } = schedule.object.metadata;
-  const failed = known?.(staging.type, namespace).find(
+  const failed = known(staging.type, namespace).find(
     (one) => isControlledBy(one, uid) && staging.errorOf(one),
   );
   if (failed === undefined) return row;

@@ -1,68 +1,15 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { until } from '#test/cluster/support/until.ts';
-import { IS_LONG, withRepetitions } from '#test/support/test-length.ts';
-import { BACKUPS, CURRENT, FIRST, NONE, type Release, released, SECOND, testWithHelm } from './release.ts';
+import { IS_LONG } from '#test/support/test-length.ts';
+import { BACKUPS, CURRENT, FIRST, NONE, RELEASED, type Release, SECOND, testWithHelm } from './release.ts';
 
 const CLAIM = 'backups: { claim: dumps, classes: { postgis: { type: postgres, image: postgis } } }';
-const COPIES = 'test/compatibility/released/0.2.0-56adae44/strategies';
 
 /** Values with which an upgrade fails: before it starts, before it reaches the classes, and after it has changed them. */
 const FAULTS = [
   'workloadNamespaces: [absent]',
   'monitoring: { kubeStateMetrics: { enabled: true, namespace: absent } }',
   'resources: { limits: { memory: 1Mi } }',
-];
-
-interface Start {
-  readonly name: string;
-  /** Leaves a release that has the backup CRDs. */
-  readonly prepare: (release: Release) => Promise<unknown>;
-  /** The major versions of Helm under which the next upgrade must stop and print its command. */
-  readonly stopsWith?: readonly number[];
-}
-
-const deployAll =
-  (version: string, ...revisions: string[]) =>
-  async (release: Release) => {
-    for (const values of revisions) await release.deploy(released(version), values);
-  };
-
-const STARTS: readonly Start[] = [
-  { name: 'the first revision of 0.9.0', prepare: deployAll('0.9.0', FIRST) },
-  { name: 'the first revision of 0.8.0', prepare: deployAll('0.8.0', FIRST) },
-  { name: 'the first revision of 0.7.0', prepare: deployAll('0.7.0', FIRST) },
-  { name: 'the first revision of 0.6.0', prepare: deployAll('0.6.0', FIRST) },
-  { name: 'the first revision of 0.5.0', prepare: deployAll('0.5.0', FIRST) },
-  { name: 'the first revision of 0.4.0', prepare: deployAll('0.4.0', FIRST), stopsWith: [3] },
-  { name: 'a later revision of 0.4.0', prepare: deployAll('0.4.0', FIRST, FIRST) },
-  { name: 'the first revision of 0.3.0', prepare: deployAll('0.3.0', FIRST), stopsWith: [3] },
-  {
-    name: '0.3.0 after an upgrade that Helm 3 does not apply',
-    prepare: deployAll('0.3.0', FIRST, 'backups: { bucket: other }'),
-    stopsWith: [3],
-  },
-  {
-    name: 'the first 0.2.0 with --reuse-values',
-    async prepare(release) {
-      await release.deploy(released('0.2.0'), NONE);
-      await expect(release.deploy(CURRENT, FIRST, '--reuse-values')).rejects.toThrow('run kubectl apply');
-      await release.kubectl('create -k policies/crd');
-      await release.kubectl('wait crd --all --for=condition=Established');
-      await release.deploy(CURRENT, FIRST, '--reuse-values');
-      expect((await release.live())['postgres-17'].strategies[0].parameters.bucket).toBe('first');
-    },
-  },
-  {
-    name: '0.2.0 with copied strategies',
-    async prepare(release) {
-      await release.deploy(released('0.2.0-56adae44'), 'crds: { install: true }');
-      const apply = `apply --server-side -f ${COPIES}/postgres-s3.yaml`;
-      await until('the CRDs are served', () => release.kubectl(apply).catch(() => undefined));
-      await release.kubectl('delete backupclasses --all');
-    },
-    stopsWith: [3, 4],
-  },
 ];
 
 async function failUpgrade(release: Release, values: string, fault: string) {
@@ -125,17 +72,13 @@ if (IS_LONG)
     },
   );
 
-const starts = withRepetitions(STARTS.slice(0, 1), STARTS.slice(1));
-
-for (const [index, { name, prepare, stopsWith = [] }] of starts.entries())
-  testWithHelm(
-    `from ${name}, each step leaves what the values say, and the Backup`,
-    async (release, major) => {
-      await prepare(release);
-      const stored = await release.storeBackup();
-      const command = await release.upgradeAsTold(FIRST);
-      expect(command?.split(' ', 2)).toEqual(stopsWith.includes(major) ? ['kubectl', 'delete'] : undefined);
-      if (IS_LONG) await walk(release, major * 10 + index + 1);
-      expect(await release.list(BACKUPS)).toEqual([stored]);
-    },
-  );
+testWithHelm(
+  'from the last release, each step leaves what the values say, and the Backup',
+  async (release, major) => {
+    await release.deploy(RELEASED, FIRST);
+    const stored = await release.storeBackup();
+    await release.upgrade(FIRST);
+    if (IS_LONG) await walk(release, major * 10 + 1);
+    expect(await release.list(BACKUPS)).toEqual([stored]);
+  },
+);

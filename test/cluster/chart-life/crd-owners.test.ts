@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { parse } from 'yaml';
-import { BACKUPS, CRDS, CURRENT, FIRST, type Release, released, SECOND, testWithHelm } from './release.ts';
+import { CRDS, CURRENT, FIRST, type Release, SECOND, testWithHelm } from './release.ts';
 
 /** A CRD of this name as another operator could define it. */
 function foreignCrd(group: string, kind: string, plural: string, version = 'v1alpha1') {
@@ -84,19 +84,6 @@ testWithHelm(
     const live = (await release.list(CRDS)).find(({ metadata }) => metadata.name === theirs.metadata.name);
     expect(live).toMatchObject({ metadata: { annotations }, spec: { versions: theirs.spec.versions } });
     expect(live.metadata.deletionTimestamp).toBeUndefined();
-  },
-);
-
-testWithHelm(
-  'the first upgrade from 0.3.0 stops after a CRD was replaced, and keeps its Backup',
-  async (release) => {
-    await release.deploy(released('0.3.0'), FIRST);
-    await release.kubectl('delete backupclasses,jobbackupstrategies --all');
-    const stored = await release.storeBackup();
-    await release.kubectl('replace -f policies/crd/backups.cozystack.io_backups.yaml');
-    const command = await release.upgradeAsTold(SECOND);
-    expect(command).toBe('kubectl annotate crd backups.backups.cozystack.io helm.sh/resource-policy=keep');
-    expect(await release.list(BACKUPS)).toEqual([stored]);
   },
 );
 

@@ -11,10 +11,10 @@ import { otherVersion } from '#test/support/other-version.ts';
 import { withRepetitions } from '#test/support/test-length.ts';
 
 export const CURRENT = 'charts/minutehand';
-/** Made with `git archive COMMIT:charts`. */
-export const released = (version: string) => `test/fixtures/released-charts/${version}.tgz`;
+/** The chart of the last release. */
+export const RELEASED = 'test/fixtures/released-charts/0.9.0.tgz';
 
-export const CLASSES = '/apis/backups.cozystack.io/v1alpha1/backupclasses';
+const CLASSES = '/apis/backups.cozystack.io/v1alpha1/backupclasses';
 const STRATEGIES = '/apis/jobdriver.backups.cozystack.io/v1alpha1/jobbackupstrategies';
 export const BACKUPS = '/apis/backups.cozystack.io/v1alpha1/backups';
 export const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
@@ -79,10 +79,7 @@ async function newRelease(program: string) {
     return all;
   }
   async function deploy(chart: string, values: string, ...flags: string[]) {
-    // The hooks of earlier charts need their new CRDs to be served.
-    const needsWait = chart !== CURRENT && (await request(server, 'GET', CLASSES)).status === 404;
-    const wait = needsWait ? ['--wait'] : [];
-    return helm('upgrade', [chart, ...INSTALL, ...wait, ...VALUES, ...flags], values);
+    return helm('upgrade', [chart, ...INSTALL, ...VALUES, ...flags], values);
   }
 
   async function expectLive(values: string | undefined) {

@@ -39,12 +39,7 @@ export const createsRun: RequestTest = ({ method, path }) =>
 
 export type ShardedChart = Awaited<ReturnType<typeof installShardedChart>>;
 
-/** @param earlier a chart to install first, so that a rollback can return to it */
-export async function installShardedChart(
-  server: ApiServer,
-  earlier?: string,
-  controllers = ['cronjob', 'job'],
-) {
+export async function installShardedChart(server: ApiServer, controllers = ['cronjob', 'job']) {
   async function helm(command: string, ...args: string[]) {
     const place = ['-n', OWN, '--kubeconfig', server.kubeconfig];
     const env = { KUBECACHEDIR: server.folder, HELM_QPS: '500' };
@@ -53,8 +48,7 @@ export async function installShardedChart(
   }
 
   const values = [NO_VALIDATION, '--set=image.repository=registry.example/minutehand', '--values=-'];
-  await helm('install', earlier ?? CURRENT, '--create-namespace', ...values);
-  if (earlier !== undefined) await helm('upgrade', CURRENT, ...values);
+  await helm('install', CURRENT, '--create-namespace', ...values);
   await server.controllerManager(controllers, ['--kube-api-qps=200']);
   const headers = { authorization: `Bearer ${await server.tokenFor(OWN, 'minutehand-reconcile')}` };
   const proxy = await faultProxy({ upstream: server.url, tls: { ca: server.ca }, headers });

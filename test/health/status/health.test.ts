@@ -304,7 +304,7 @@ test('the timeline shows nothing green without a success, and only forecasts aft
   const pieces = timeline.rows.flatMap(({ days }) => days.flat());
   expect(pieces.map((piece) => styleOfMark(piece).tone)).not.toContain('good');
   const future = pieces.filter((piece) => piece.shape === 'band' && piece.last > timeline.now);
-  expect(future.map((piece) => styleOfMark(piece).id)).toEqual(['foretold', 'foretold', 'foretold']);
+  expect(future.map((piece) => styleOfMark(piece).id)).toEqual(['upcoming', 'upcoming', 'upcoming']);
   expect(timelineHtml(timeline)).toContain('2 schedules: 1 stuck, 1 overdue.');
 });
 

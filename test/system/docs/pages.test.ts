@@ -62,19 +62,6 @@ test('the index links to every page of the manual', () => {
   expect(globSync('*/*.md', { cwd: 'docs' }).filter((page) => !index.includes(`(${page})`))).toEqual([]);
 });
 
-test.each([
-  'docs/backups.md',
-  'docs/configuration.md',
-  'docs/handover.md',
-  'docs/monitoring.md',
-  'docs/notifications.md',
-  'docs/postgresql.md',
-  'docs/security.md',
-])('%s, which released charts, rules or diagnostics name, links to its new location', (page) => {
-  const links = tokensOf(page, 'link').map(({ href }) => href);
-  expect(links.filter((href) => resolves(page, href))).not.toEqual([]);
-});
-
 test('every page that the program, chart, policies and examples name exists, with its anchor', () => {
   const files = globSync(['src/**/*.ts', '{charts,examples,policies}/**/*.{yaml,json,txt,tpl,sh}']);
   const named = files.flatMap((file) => read(file).match(/(?<![\w/])docs\/[\w/-]+\.md(?:#[\w-]+)?/g) ?? []);

@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { parse } from 'yaml';
 import { BUCKET_SYNTAX, REJECTED_TYPE } from '#backups/storage/bucket.ts';
 import { SHIPPED_FORMATS } from '#backups/storage/formats.ts';
 import { STORAGE_IMAGE, shippedStrategies } from '#tools/gen/strategies.ts';
@@ -23,8 +21,11 @@ export function chartBackups(): object {
     metadata.name,
     { ...spec, scripts: Object.keys(spec.scripts) },
   ]);
-  const { classes, applications } = parse(readFileSync('charts/minutehand/values.yaml', 'utf8')).backups;
-  const defaults = { storageImage: STORAGE_IMAGE, classes, applications };
   const buckets = { syntax: BUCKET_SYNTAX.source, rejectedType: REJECTED_TYPE.source };
-  return { defaults, buckets, types: CLASS_TYPES, strategies: Object.fromEntries(strategies) };
+  return {
+    storageImage: STORAGE_IMAGE,
+    buckets,
+    types: CLASS_TYPES,
+    strategies: Object.fromEntries(strategies),
+  };
 }

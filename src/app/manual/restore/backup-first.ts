@@ -87,7 +87,7 @@ function undoJob(
   };
 }
 
-/** Runbooks for 0.7.0 start the writers at the words `pod Succeeded`, so no backup before a restore may print them. */
+/** `pod Succeeded` would read as the end of the restore. */
 function beforeRestore(phase: string): string {
   return phase.replace('pod Succeeded', 'backed up, but nothing is restored yet');
 }

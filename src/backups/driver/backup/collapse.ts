@@ -53,7 +53,7 @@ function isSameBackup(a: KubeObject, b: KubeObject): boolean {
 
 /** The scheduled BackupJobs of the same Plan, application and class, newest first. */
 function seriesOf(backupJob: KubeObject, { referents }: DriverInput): readonly Scheduled[] {
-  const known = referents.known?.(BACKUP_JOB, backupJob.metadata.namespace ?? '') ?? [];
+  const known = referents.known(BACKUP_JOB, backupJob.metadata.namespace ?? '');
   const groups = memoized(byPlan, known, () => Map.groupBy(known, (one) => controllerOf(one)?.uid));
   const series: Scheduled[] = [];
   for (const object of groups.get(controllerOf(backupJob)?.uid) ?? []) {

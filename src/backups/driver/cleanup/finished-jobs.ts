@@ -165,7 +165,6 @@ function deletionOf(object: KubeObject): OrderPlan {
   return planOf(JOB, { object }, 'deleting', {
     reason: change.reason,
     detail: 'its result is recorded',
-    // The admission policy of an earlier release denies this.
     steps: [{ verb: 'delete', change, optional: true }],
   });
 }

@@ -30,7 +30,7 @@ function hasSize(backup: KubeObject): boolean {
 /** Whether a later backup of the Plan has run out of space. Its size would otherwise fail every following one too. */
 function isOutgrown(previous: KubeObject, referents: Referents): boolean {
   const { takenAt = 0 } = restorePointOf(previous);
-  const runs = referents.known?.(BACKUP_JOB, previous.metadata.namespace ?? '') ?? [];
+  const runs = referents.known(BACKUP_JOB, previous.metadata.namespace ?? '');
   return runs
     .filter((run) => planNameOf(run) === planNameOf(previous) && (createdAt(run) ?? 0) > takenAt)
     .some(({ status }) => FULL_DISK.test(textMember(status, 'message') ?? ''));

@@ -3,7 +3,6 @@ import type { BackupArtifact, BackupReport } from '#backups/api/backup.ts';
 import type { Order } from '#backups/driver/order/order.ts';
 import { Contents, shortcomingsOf } from '#backups/storage/contents.ts';
 import { OtherWriter } from '#backups/storage/other-writer.ts';
-import { createdAt } from '#core/decide/stuck-run.ts';
 import type { LabelledReference } from '#core/kind/driver.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
@@ -11,8 +10,7 @@ import { compareText } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { parseJson } from '#core/object/parse-json.ts';
-import { readTime, timeOf } from '#core/object/time-field.ts';
-import { itemsAt, memberAt, textMember, valueAt } from '#core/object/value-at.ts';
+import { memberAt, textMember, valueAt } from '#core/object/value-at.ts';
 import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { POD } from '#kubernetes/api/resources.ts';
 import { causeText, excerpt, podCause, splitLogs } from '#kubernetes/pods/pod-cause.ts';
@@ -168,24 +166,11 @@ export function failureOf(pods: readonly KubeObject[], job: KubeObject, known?: 
   return causeText({ ...found.findLast(({ logs }) => logs), text });
 }
 
-/** The Job controller sets the start time in the step that creates the first pod. */
-const FIRST_POD_SECONDS = 5;
-
-/** A Job of 0.6.0 does not count an evicted pod, so only the age of its oldest pod shows that it may have had one. */
-function mayHaveLostFirstPod(pods: readonly KubeObject[], job: KubeObject): boolean {
-  const rules = itemsAt(job.spec, 'podFailurePolicy', 'rules');
-  if (!rules.some((rule) => textMember(rule, 'action') === 'Ignore')) return false;
-  const [oldest] = ownPods(pods, job);
-  const [started, created] = [timeOf(readTime(job.status, 'startTime')), oldest && createdAt(oldest)];
-  return started !== undefined && created !== undefined && created - started > FIRST_POD_SECONDS;
-}
-
 /** Whether the pod of an attempt was deleted, and its report with it. */
 export function hasLostPods(pods: readonly KubeObject[], job: KubeObject): boolean {
   return (
     conditionOf(job.status, 'Failed')?.reason === 'DeadlineExceeded' ||
-    Number(valueAt(job.status, ['failed'])) > ownPods(pods, job).length ||
-    mayHaveLostFirstPod(pods, job)
+    Number(valueAt(job.status, ['failed'])) > ownPods(pods, job).length
   );
 }
 

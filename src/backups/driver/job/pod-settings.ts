@@ -87,7 +87,7 @@ function annotationOf(path: string): string {
   return `${[...directories, PREFIX].join('.')}/${file}`;
 }
 
-/** Whether a Job has a script with this file name in any directory. Up to 0.5.0, the strategies had no directories. */
+/** Whether a Job has a script with this file name in any directory. */
 export function hasScript({ spec }: KubeObject, file: string): boolean {
   const annotations = objectAt(spec, 'template', 'metadata', 'annotations');
   return Object.keys(annotations).some((key) => key.endsWith(annotationOf(file)));

@@ -49,13 +49,12 @@ const SYNTAX: Readonly<Record<string, readonly [RegExp, string]>> = {
 /** A wrong value of these fails the restore, and not the backup. */
 const FOR_RESTORES = ['restoreMode', 'capacity'];
 
-/** The second name in each of these checks is the one in the strategies of 0.5.0 and earlier. */
 export function usesScripts({ strategy: { scripts = {} } }: StartableOrder): boolean {
-  return 'shared/connection.sh' in scripts || 'connection.sh' in scripts;
+  return 'shared/connection.sh' in scripts;
 }
 
 function runsClassCommands({ strategy: { scripts = {} } }: StartableOrder): boolean {
-  return 'command/dump.sh' in scripts || 'command.sh' in scripts;
+  return 'command/dump.sh' in scripts;
 }
 
 function syntaxProblems(parameters: Parameters): readonly StartProblem[] {

@@ -1,7 +1,6 @@
 import {
   CAUSE_ANNOTATION,
   VERIFICATION_ANNOTATION,
-  VERIFY_HINT_ANNOTATION,
   VERIFY_QUEUE_ANNOTATION,
   VERIFY_REQUEST_ANNOTATION,
 } from '#backups/api/annotations.ts';
@@ -28,14 +27,7 @@ import {
   verificationOf,
 } from '#backups/restore-test/verification.ts';
 import { verificationDueAt } from '#backups/restore-test/verify-schedule.ts';
-import type {
-  DriverInput,
-  LabelledReference,
-  Live,
-  Lookup,
-  OrderInput,
-  OrderStep,
-} from '#core/kind/driver.ts';
+import type { DriverInput, LabelledReference, Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
 import type { EventDraft } from '#core/kind/kind.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -95,12 +87,6 @@ export function restoreTestsOf(group: BackupGroup, input: DriverInput): readonly
     const jobName = testJobName(backup, requestedAt);
     return { backup, requestedAt, namespace, jobName, check: group.settings.verifyCheck };
   });
-}
-
-/** Looks up the Backup of a manual test that an earlier release requested, without making it active. */
-export function hintedBackup({ metadata: { annotations, namespace = '' } }: KubeObject): readonly Lookup[] {
-  const name = annotations?.[VERIFY_HINT_ANNOTATION];
-  return name ? [{ type: BACKUP, namespace, name }] : [];
 }
 
 export function readsOfTest(test: RestoreTest): readonly LabelledReference[] {

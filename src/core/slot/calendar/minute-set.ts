@@ -6,8 +6,8 @@ import { countDays, DAY_MINUTES, nextLocalMatch, previousLocalMatch } from '#cor
 /** The minutes in [from, end). With a pattern, only those that match it. */
 export interface Exclusion {
   readonly text: string;
-  /** A holiday names whole days, a freeze has a time of day, and a limit is a first or last date. Default: freeze. */
-  readonly kind?: 'holiday' | 'freeze' | 'limit';
+  /** A holiday names whole days, a freeze has a time of day, and a limit is a first or last date. */
+  readonly kind: 'holiday' | 'freeze' | 'limit';
   readonly from: number;
   readonly end: number;
   readonly pattern: CronFields | undefined;

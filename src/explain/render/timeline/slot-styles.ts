@@ -5,7 +5,7 @@ import type { ColorRole } from '#render/text/palette.ts';
 
 /** The appearance of a slot outcome. A letter and a label make it readable without colour. */
 export interface SlotStyle {
-  /** The CSS class suffix, as released. Code identifies a style by its key in `STYLES`. */
+  /** The CSS class suffix. */
   readonly id: string;
   readonly letter: string;
   /** Replaces the letter in HTML and SVG. */
@@ -18,7 +18,7 @@ export interface SlotStyle {
 
 /** In legend order. */
 const STYLES = {
-  upcoming: { id: 'foretold', letter: 'o', symbol: '', label: 'upcoming', tone: 'accent', weight: 1 },
+  upcoming: { id: 'upcoming', letter: 'o', symbol: '', label: 'upcoming', tone: 'accent', weight: 1 },
   observed: {
     id: 'observed',
     letter: 'b',
@@ -29,8 +29,8 @@ const STYLES = {
   },
   suspended: { id: 'suspended', letter: 'P', symbol: 'II', label: 'suspended', tone: 'faint', weight: 2 },
   ran: { id: 'ran', letter: 'R', symbol: '✓', label: 'ran', tone: 'good', weight: 3 },
-  running: { id: 'works', letter: 'W', symbol: '⋯', label: 'running', tone: 'accent', weight: 4 },
-  failed: { id: 'ended-badly', letter: 'X', symbol: '✕', label: 'its run failed', tone: 'bad', weight: 9 },
+  running: { id: 'running', letter: 'W', symbol: '⋯', label: 'running', tone: 'accent', weight: 4 },
+  failed: { id: 'failed', letter: 'X', symbol: '✕', label: 'its run failed', tone: 'bad', weight: 9 },
   missed: { id: 'missed', letter: 'M', symbol: '!', label: 'missed', tone: 'bad', weight: 8 },
   skipped: { id: 'skipped', letter: 'K', symbol: '»', label: 'skipped', tone: 'faint', weight: 2 },
   fired: { id: 'fired', letter: 'F', symbol: '►', label: 'fires now', tone: 'accent', weight: 5 },

@@ -25,11 +25,6 @@ function firstName() {
   return z.strictObject({ kind: z.enum(['CronJob', 'Plan']), name: z.string() });
 }
 
-/** A field that is always written, but that the output of earlier releases lacks. */
-function addedLater<T>(schema: z.ZodMiniType<T>): z.ZodMiniType<T> {
-  return z.optional(schema) as z.ZodMiniType as z.ZodMiniType<T>;
-}
-
 function days() {
   return z.array(z.strictObject({ day: z.iso.date(), before: count(), after: count() }));
 }
@@ -52,7 +47,7 @@ function merge() {
     lateSeconds: count(),
     cause: z.enum(FIRES_NOW_CAUSES),
     runs: z.array(objectKey()),
-    extra: addedLater(z.boolean()),
+    extra: z.boolean(),
     startsBy: z.optional(time()),
     lapsesAt: z.optional(time()),
   });
@@ -77,8 +72,8 @@ function unresolved() {
     target: z.optional(z.string()),
     change: z.enum(['added', 'removed', 'changed', 'unknown']),
     versionOnly: z.boolean(),
-    touchesSchedule: addedLater(z.boolean()),
-    keys: addedLater(z.array(z.string())),
+    touchesSchedule: z.boolean(),
+    keys: z.array(z.string()),
     values: z.array(z.strictObject({ path: z.string(), before: scalar, after: scalar })),
   });
 }
@@ -149,9 +144,7 @@ function diffSchema() {
     referents: z.array(z.strictObject({ ...common, prunes: z.array(objectKey()) })),
     broken: z.array(diagnostic()),
     unresolved: z.array(unresolved()),
-    relevant: addedLater(
-      described(z.boolean(), 'The change concerns a schedule or data, or a guard has matched'),
-    ),
+    relevant: described(z.boolean(), 'The change concerns a schedule or data, or a guard has matched'),
     coverage: z.optional(
       z.array(z.strictObject({ change: z.enum(COVERAGE_CHANGES), ...coverageRowShape() })),
     ),
@@ -193,7 +186,7 @@ function diffSchema() {
         guard: z.enum(GUARD_NAMES),
         above: z.optional(count()),
         schedules: z.array(objectKey()),
-        trailers: addedLater(z.array(z.string())),
+        trailers: z.array(z.string()),
       }),
     ),
   });

@@ -96,23 +96,6 @@ describe.each(READ_MODES)('in the read mode %s', (reading) => {
     );
   });
 
-  test.each([
-    [1, 'unchanged'],
-    [600, 'partly-changed'],
-  ])(
-    'a refusal by the only pod, created %i s after the Job started, gives %s, because a Job of 0.6.0 ignores evictions',
-    async (seconds, outcome) => {
-      const { site, job, addPod, setStatus } = await restoring();
-      const podFailurePolicy = { rules: [{ action: 'Ignore' }] };
-      site.store.edit(keyOf(job), (old) => ({ ...old, spec: { ...old.spec, podFailurePolicy } }));
-      addPod('pod', ATTEMPTS.refused);
-      const startTime = formatInstant(site.now - seconds);
-      setStatus({ startTime, failed: 1, conditions: [{ type: 'Failed', status: 'True' }] });
-      await site.tick();
-      expect(restoreOutcomeOf(site.first('RestoreJob'))).toBe(outcome);
-    },
-  );
-
   test('a restore that has waited in vain for its application is unchanged', async () => {
     const site = await new StorageCluster().reads(reading).backUp();
     site.store.remove(keyOf(site.first('Redis')));

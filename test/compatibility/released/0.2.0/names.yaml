@@ -98,7 +98,6 @@ package:
   - .bin.minutehand = dist/minutehand.mjs
   - .exports...types = ./dist/types/index.d.ts
   - .exports...default = ./dist/index.cjs
-  - .exports../* = ./*
 action inputs:
   - .path.default = .
   - ".base.default = "
