@@ -33,7 +33,7 @@ RUN ["/nodejs/bin/node", "/app/minutehand.mjs", "reconcile", "-f", "/warm", "--c
 FROM gcr.io/distroless/nodejs24-debian13:nonroot
 LABEL org.opencontainers.image.title="Minutehand"
 LABEL org.opencontainers.image.description="Reconciles scheduled work on Kubernetes: one tick, then it exits"
-LABEL org.opencontainers.image.version="0.10.0"
+LABEL org.opencontainers.image.version="0.11.0"
 LABEL org.opencontainers.image.licenses="Apache-2.0"
 LABEL org.opencontainers.image.base.name="gcr.io/distroless/nodejs24-debian13:nonroot"
 WORKDIR /app
