@@ -23,6 +23,8 @@ export const Contents = z.object({
   compression: z.optional(z.string()),
   /** Identifies the data directory of a PostgreSQL or MariaDB server. */
   identity: z.optional(z.string()),
+  /** The rows in each database's tables, such as `shop=3x5 40x1`: five tables with 3 rows, and one with 40 to 49. */
+  tallies: Texts,
   /** The names of the lists that were shortened. */
   truncated: Texts,
 });
