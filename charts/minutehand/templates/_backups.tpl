@@ -44,9 +44,9 @@
 {{- end }}
 {{- end }}
 
-{{/* Not empty if a class's bucket is TYPE-NAME:PATH. It fails for a misspelled one, whose Backups would otherwise go to the claim. */}}
-{{- define "minutehand.namesStore" -}}
-{{- $bucket := .bucket | default "" }}
+{{/* Fails for a class's bucket that is a misspelled TYPE-NAME:PATH. */}}
+{{- define "minutehand.checkBucket" -}}
+{{- $bucket := .bucket }}
 {{- if regexMatch "^[^:]*[^a-z0-9:][^:]*:" $bucket }}
 {{- if not (regexMatch .patterns.syntax $bucket) }}
 {{- fail (printf "the bucket of the class %s in backups.classes is invalid; write TYPE-NAME:PATH, such as s3-offsite:backups, with only lower-case letters, digits and hyphens before the colon, and without //, a port or a login" .class) }}
@@ -54,6 +54,5 @@
 {{- if regexMatch .patterns.rejectedType $bucket }}
 {{- fail (printf "the bucket of the class %s in backups.classes has the type %s, which is no remote storage; use a type such as s3, azureblob or sftp" .class (regexFind "^[a-z0-9]+" $bucket)) }}
 {{- end }}
-{{- "true" }}
 {{- end }}
 {{- end }}

@@ -84,7 +84,11 @@ metadata:
 {{- define "minutehand.destination" -}}
 {{- with .Values.backups }}
 {{- if and .bucket .claim }}{{ fail "backups.bucket and backups.claim are both set; keep one" }}{{ end }}
-{{- if .bucket }}s3{{ else if .claim }}volume{{ end }}
+{{- $hasBucket := .bucket }}
+{{- range .classes }}
+{{- if and . (dig "enabled" true .) (.parameters).bucket }}{{ $hasBucket = true }}{{ end }}
+{{- end }}
+{{- if .claim }}volume{{ else if $hasBucket }}s3{{ end }}
 {{- end }}
 {{- end }}
 

@@ -6,12 +6,19 @@
 
 {{- $placeholder := "[{](version|newerVersion)[}]" }}
 {{- range $name, $class := $backups.classes }}
-{{- if and $class (dig "enabled" true $class) }}
+{{- if and $class (dig "enabled" true $class) (or $backups.bucket $backups.claim ($class.parameters).bucket) }}
 {{- $type := get $source.types $class.type }}
+{{- if not $class.image }}
+{{- /* The class named after the type may have the user's mirror, or may have been removed. */}}
+{{- $model := get $backups.classes $class.type | default dict }}
+{{- if not (and $model.image (eq (toString $model.type) $class.type)) }}{{ $model = get $source.images $class.type | default dict }}{{ end }}
+{{- $class = mergeOverwrite (pick $model "image" "defaultVersion") (omit $class "image") }}
+{{- end }}
 {{- $parameters := mergeOverwrite dict $type.parameters (pick $backups (eq $destination "s3" | ternary "bucket" "claim")) ($backups.parameters | default dict) (pick $class "image") ($class.parameters | default dict) }}
+{{- if not $parameters.image }}{{ fail (printf "the class %s in backups.classes has no image, and the chart has none for the type %s; set its image" $name $class.type) }}{{ end }}
 {{- $ownDestination := $destination }}
-{{- /* Beside a claim, a bucket without a store's name has no effect. */}}
-{{- if include "minutehand.namesStore" (dict "class" $name "bucket" $parameters.bucket "patterns" $source.buckets) }}
+{{- with $parameters.bucket }}
+{{- include "minutehand.checkBucket" (dict "class" $name "bucket" . "patterns" $source.buckets) }}
 {{- $ownDestination = "s3" }}
 {{- $_ := unset $parameters "claim" }}
 {{- end }}

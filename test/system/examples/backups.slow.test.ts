@@ -88,8 +88,8 @@ describeWith(['helm', 'kustomize'], 'the shipped strategies and classes', () => 
     ['bucket: b', 's3-offsite:vault', 'redis-s3', 'redis-s3'],
     ['claim: c', 's3-offsite:vault', 'redis-s3', 'redis-volume'],
     ['claim: c', 'sftp-site-2:/srv/backups', 'redis-s3', 'redis-volume'],
-    ['claim: c', 'my-vault/live', 'redis-volume', 'redis-volume'],
-    ['claim: c', 'azureblob:my-vault', 'redis-volume', 'redis-volume'],
+    ['claim: c', 'my-vault/live', 'redis-s3', 'redis-volume'],
+    ['claim: c', 'sftp:/srv/backups', 'redis-s3', 'redis-volume'],
     ['bucket: "s3-main:vault"', 'vault', 'redis-s3', 'redis-s3'],
   ])(
     'with %s, a class with the bucket %s gets %s, and the others %s',
@@ -99,11 +99,51 @@ describeWith(['helm', 'kustomize'], 'the shipped strategies and classes', () => 
         (name) => objects.find((one) => one?.metadata.name === name).spec.strategies[0],
       );
       expect([far.strategyRef.name, redis.strategyRef.name]).toEqual([own, others]);
-      expect([far.parameters.bucket, 'claim' in far.parameters]).toEqual([bucket, own === 'redis-volume']);
+      expect([far.parameters.bucket, 'claim' in far.parameters]).toEqual([bucket, false]);
     },
   );
 
+  test('without a bucket or claim for all classes, only a class with its own bucket is installed', async () => {
+    const objects = await objectsOf(withClass('bucket: ""', 'vault'));
+    const classes = objects.filter((one) => one?.kind === 'BackupClass');
+    expect(classes.map(({ metadata }) => metadata.name)).toEqual(['far']);
+    expect(objects.some((one) => one?.metadata.name === 'redis-s3')).toBe(true);
+  });
+
+  test("a class without an image takes that of the class named after its type, or else the chart's", async () => {
+    const classes = {
+      postgres: { image: 'mirror.example/postgres:{version}', defaultVersion: 16 },
+      redis: null,
+      mysql: { enabled: false },
+      mariadb: { type: 'mysql', image: 'mysql:9' },
+      mongodb: false,
+      ...Object.fromEntries(
+        ['postgres', 'redis', 'mysql', 'mariadb', 'mongodb', 'sqlite'].map((type) => [
+          `far-${type}`,
+          { type },
+        ]),
+      ),
+      older: { type: 'postgres', defaultVersion: 15 },
+    };
+    const objects = await objectsOf(JSON.stringify({ backups: { bucket: 'b', classes } }));
+    const parameters = Object.fromEntries(
+      objects
+        .filter((one) => one?.kind === 'BackupClass')
+        .map(({ metadata, spec }) => [metadata.name, spec.strategies[0].parameters]),
+    );
+    expect(parameters).toMatchObject({
+      'far-postgres': { image: 'mirror.example/postgres:16', imagePattern: classes.postgres.image },
+      'far-redis': { image: 'docker.io/library/redis:8' },
+      'far-mysql': { image: 'docker.io/library/mysql:8.4' },
+      'far-mariadb': { image: 'docker.io/library/mariadb:11.4' },
+      'far-mongodb': { image: 'docker.io/library/mongo:8' },
+      'far-sqlite': parameters.sqlite,
+      older: { image: 'mirror.example/postgres:15' },
+    });
+  });
+
   test.each([
+    ['backups: { bucket: b, classes: { own: { type: command } } }', 'own in backups.classes has no image'],
     [
       withClass('claim: c', 's3_offsite:vault'),
       'class far in backups.classes is invalid; write TYPE-NAME:PATH',

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { parse } from 'yaml';
 import { BUCKET_SYNTAX, REJECTED_TYPE } from '#backups/storage/bucket.ts';
 import { SHIPPED_FORMATS } from '#backups/storage/formats.ts';
 import { STORAGE_IMAGE, shippedStrategies } from '#tools/gen/strategies.ts';
@@ -15,6 +17,12 @@ export const CLASS_TYPES: Readonly<Record<string, object>> = {
 /** Helm's record of a release has no files of subcharts. That keeps it a quarter smaller, and well below 1 MiB. */
 export const SCRIPTS_CHART = { name: 'backup-scripts', version: '1.0.0' } as const;
 
+/** The default of the value `backups.classes`. */
+export function shippedClasses(): Readonly<Record<string, object>> {
+  const values = readFileSync(new URL('../../../charts/minutehand/values.yaml', import.meta.url), 'utf8');
+  return parse(values).backups.classes;
+}
+
 /** The template puts the scripts back into the strategies, which here have only their names. */
 export function chartBackups(): object {
   const strategies = shippedStrategies().map(({ metadata, spec }) => [
@@ -26,6 +34,7 @@ export function chartBackups(): object {
     storageImage: STORAGE_IMAGE,
     buckets,
     types: CLASS_TYPES,
+    images: Object.fromEntries(Object.entries(shippedClasses()).filter(([name]) => name in CLASS_TYPES)),
     strategies: Object.fromEntries(strategies),
   };
 }
