@@ -99,6 +99,12 @@ describe.skipIf(!findPostgres(15) || !findPostgres(17))('after an upgrade from P
     expect(await stateOf(server, db.name, 'app')).toEqual(upgraded.original);
   });
 
+  test("a backup with an image that is too old names the Plan's annotation", async () => {
+    const db = await backUp(server, SMALL);
+    const result = await server.script('dump', { PATH: old.env.PATH, PGDATABASE: db.name });
+    expect(failed(result)).toContain('annotation minutehand.dev/parameter.serverVersion to "17"');
+  });
+
   test('an image that is too old is rejected with the parameter to pass', async () => {
     const { PATH } = old.env;
     const advice = /BackupClass parameter image to postgres:17, and pass --parameter image=postgres:17\./;

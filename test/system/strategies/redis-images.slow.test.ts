@@ -198,6 +198,17 @@ describeOn([REDIS_8], 'modules', async () => {
   });
 });
 
+describeOn([REDIS_7_ALPINE, REDIS_8], 'an image that is older than the server', async () => {
+  const [older, newer] = [await siteOf(REDIS_7_ALPINE), await siteOf(REDIS_8)];
+
+  test("a backup fails and names the Plan's annotation", async () => {
+    const server = await newer.startRedis(['set a 1']);
+    expect(await older.backUp(server)).toMatchObject(
+      failure(/cannot read the snapshot.*parameter\.serverVersion/),
+    );
+  });
+});
+
 describeOn([REDIS_7_ALPINE, VALKEY], 'an image of the other product', async () => {
   const [redis, valkey] = [await siteOf(REDIS_7_ALPINE), await siteOf(VALKEY)];
 

@@ -3,14 +3,19 @@
 #
 # Reads step, $tmp/errors, $tmp/loading, PGUSER, LOGIN_ADVICE and the header of ./dump. Leaves nothing.
 
+# A class with a fixed version, such as postgres-17, ignores the annotation.
+version_advice() { # VERSION
+  echo "Set the Plan's annotation minutehand.dev/parameter.serverVersion to \"$1\"," \
+    "with a class that follows the server's version, such as postgres"
+}
+
 image_advice() { # VERSION
   local version=$1
-  local advice="Set the BackupClass parameter image to postgres:$version"
-  # A Backup whose Plan is gone does not follow the BackupClass, so only a backup can rely on that.
+  # A Backup whose Plan is gone does not follow the Plan or its class, so only a backup can rely on those.
   if [ "$step" = dump ]; then
-    echo "$advice, or use the chart's class postgres-$version"
+    version_advice "$version"
   else
-    echo "$advice, and pass --parameter image=postgres:$version"
+    echo "Set the BackupClass parameter image to postgres:$version, and pass --parameter image=postgres:$version"
   fi
 }
 

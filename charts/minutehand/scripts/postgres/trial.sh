@@ -16,8 +16,7 @@ require_matching_versions() {
   image=$(postgres -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
   if [ "$server" != "$dump_client" ]; then
     fail "The backup is from PostgreSQL $server but pg_dump was $dump_client, so a test would not prove it." \
-      "Set the BackupClass parameter image to postgres:$server, or use the chart's class postgres-$server," \
-      'and take a new backup.'
+      "$(version_advice "$server"), and take a new backup."
   fi
   if ! [ "$server" -le "$image" ]; then
     fail "The backup is from PostgreSQL $server, and a test on $image would not prove it. $(image_advice "$server")."

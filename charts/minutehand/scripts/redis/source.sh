@@ -27,7 +27,8 @@ check_snapshot() {
   if $program-check-rdb dump >report 2>&1; then return 0; fi
   cat report >&2
   sed '1,/RDB ERROR/d' report >errors
-  fail "$product $version cannot read the snapshot: $(cause). $(image_advice "the server's image")"
+  fail "$product $version cannot read the snapshot: $(cause). If the server is newer, set the Plan's annotation" \
+    "minutehand.dev/parameter.serverVersion to its version, with the class redis or valkey that fits its product."
 }
 
 record_databases() {
