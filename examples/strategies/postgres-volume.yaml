@@ -430,13 +430,17 @@ spec:
       }
     postgres/cause.sh: |
       
+      version_advice() { # VERSION
+        echo "Set the Plan's annotation minutehand.dev/parameter.serverVersion to \"$1\"," \
+          "with a class that follows the server's version, such as postgres"
+      }
+
       image_advice() { # VERSION
         local version=$1
-        local advice="Set the BackupClass parameter image to postgres:$version"
         if [ "$step" = dump ]; then
-          echo "$advice, or use the chart's class postgres-$version"
+          version_advice "$version"
         else
-          echo "$advice, and pass --parameter image=postgres:$version"
+          echo "Set the BackupClass parameter image to postgres:$version, and pass --parameter image=postgres:$version"
         fi
       }
 
@@ -3399,8 +3403,7 @@ spec:
         image=$(postgres -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
         if [ "$server" != "$dump_client" ]; then
           fail "The backup is from PostgreSQL $server but pg_dump was $dump_client, so a test would not prove it." \
-            "Set the BackupClass parameter image to postgres:$server, or use the chart's class postgres-$server," \
-            'and take a new backup.'
+            "$(version_advice "$server"), and take a new backup."
         fi
         if ! [ "$server" -le "$image" ]; then
           fail "The backup is from PostgreSQL $server, and a test on $image would not prove it. $(image_advice "$server")."
@@ -4108,6 +4111,8 @@ spec:
     storage/artifact-write.sh: |
       . "${0%/*}/../shared/drain.sh"
 
+      ENDING_ADVICE='To store unencrypted Backups, set the BackupClass parameter encryption to none.'
+
       print_facts() {
         local bytes=''
         if [ -f data-bytes ]; then bytes=$(tr -dc 0-9 <data-bytes); fi
@@ -4126,9 +4131,12 @@ spec:
       }
 
       previous_record() {
-        local run='-[0-9]+(-manual|-undo)?\.[0-9a-f]{8}' plan
+        local run='-[0-9]+(-manual|-undo)?\.[0-9a-f]{8}' plan known="${PREVIOUS_URI:-}"
         plan=$(echo "$name" | sed -E "s/$run\\.[a-z]+\$//")
-        grep -E "/$plan$run\\.${name##*.}\\.json\$" listing | sort -n | sed -n '$s|.*/||p'
+        {
+          grep -E "/$plan$run\\.${name##*.}\\.json\$" listing || true
+          grep -F "/${known##*/}.json" listing || true
+        } | sort -n | sed -n '$s|.*/||p'
       }
 
       check_previous_passphrase() (
@@ -4145,16 +4153,35 @@ spec:
         fi
       )
 
+      is_encryption_ended() { printf %s "${PARAMETERS:-}" | grep -q '[{,]"encryption":"none"'; }
+
       is_encryption_requested() {
         env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' ||
           printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'
+      }
+
+      require_unencrypted_predecessor() {
+        local previous secret fix
+        previous=$(previous_record)
+        [ -n "$previous" ] || return 0
+        if ! rclone cat "$directory$previous" >record 2>rclone.log; then
+          if is_archived; then return 0; fi
+          fail_to 'read the record that precedes'
+        fi
+        grep -q '"encrypted":true' record || return 0
+        secret=$(record_field passphraseSecret)
+        fix="Secret $KEY_SECRET is missing or empty. To keep encrypting, create it again with the key PASSPHRASE."
+        if [ "${secret:-$KEY_SECRET}" != "$KEY_SECRET" ]; then
+          fix="its BackupClass no longer names a Secret. To keep encrypting, set the parameter encryptionSecret to $secret."
+        fi
+        fail "Nothing was stored, because the Plan's previous Backup is encrypted and $fix $ENDING_ADVICE"
       }
 
       pack() { # true|false, whether to encrypt them
         local encrypt="$1" file
         if $encrypt && ! use_passphrase ENCRYPTION_PASSPHRASE; then
           fail "Encryption is requested, but Secret $KEY_SECRET is missing or has no key PASSPHRASE with one line." \
-            'Create it in this namespace.'
+            "Create it in this namespace. $ENDING_ADVICE"
         fi
         for file in dump roles; do
           [ -f $file ] || continue
@@ -4783,7 +4810,9 @@ spec:
       fi
 
       encrypted=false
-      if is_encryption_requested; then encrypted=true; fi
+      if ! is_encryption_ended; then
+        if is_encryption_requested; then encrypted=true; else require_unencrypted_predecessor; fi
+      fi
       pack $encrypted
       sum=$(file_checksum stored/dump)
       size=$(stat -c %s stored/dump)

@@ -11,6 +11,18 @@ types:
   mysql: { strategy: command, parameters: { format: mysql } }
   sqlite: { strategy: command, parameters: { format: sqlite } }
   mongodb: { strategy: command, parameters: { format: mongodb } }
+images:
+  postgres: { type: postgres, image: "docker.io/library/postgres:{version}", defaultVersion: "18" }
+  redis: { type: redis, image: "docker.io/library/redis:{version}", defaultVersion: "8" }
+  mongodb: { type: mongodb, image: "docker.io/library/mongo:{version}", defaultVersion: "8" }
+  mariadb:
+    type: mariadb
+    image: docker.io/library/mariadb:{newerVersion}
+    defaultVersion: "11.4"
+  mysql: { type: mysql, image: "docker.io/library/mysql:{newerVersion}", defaultVersion: "8.4" }
+  sqlite:
+    type: sqlite
+    image: docker.io/keinos/sqlite3:3.53.4@sha256:6addaf450aea7e098e7d6f059d43501c317ec70494c1ace3cc94bfe1631cbfa5
 strategies:
   postgres-s3:
     activeDeadlineSeconds: 14400

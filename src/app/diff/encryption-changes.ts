@@ -2,7 +2,12 @@
 
 import type { Tick } from '#app/tick/tick.ts';
 import { resolveBackupClass } from '#backups/api/backup-class.ts';
-import { annotatedParameters } from '#backups/api/parameters.ts';
+import {
+  annotatedParameters,
+  endsEncryption,
+  type Parameters,
+  requiredEncryptionSecret,
+} from '#backups/api/parameters.ts';
 import { applicationOf, looseReference } from '#backups/api/reference.ts';
 import { BACKUP_CLASS, PLAN } from '#backups/api/resources.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
@@ -17,8 +22,8 @@ import { idOf } from './live-state.ts';
 /** The classes use a Secret of this name if it exists, even without the parameter. */
 const DEFAULT_SECRET = 'backup-encryption';
 
-/** Empty if the Plan has none, and undefined if its class is unknown. */
-function encryptionSecretOf(plan: KubeObject, { observed }: Tick): string | undefined {
+/** Undefined if the Plan's class is unknown. */
+function parametersOf(plan: KubeObject, { observed }: Tick): Parameters | undefined {
   const backupClass = referentsOf(observed).find(
     BACKUP_CLASS,
     '',
@@ -27,8 +32,24 @@ function encryptionSecretOf(plan: KubeObject, { observed }: Tick): string | unde
   const application = applicationOf(looseReference(memberAt(plan.spec, 'applicationRef')));
   const resolved = resolveBackupClass(backupClass, application);
   if (resolved.state !== 'matched') return undefined;
-  const parameters = { ...annotatedParameters(plan), ...resolved.parameters };
-  return parameters['encryptionSecret'] ?? '';
+  return { ...annotatedParameters(plan), ...resolved.parameters };
+}
+
+function describeChange(before: Parameters, after: Parameters): { what: string; fix: string } | undefined {
+  const secret = requiredEncryptionSecret(before);
+  if (endsEncryption(before) || requiredEncryptionSecret(after)) return undefined;
+  if (endsEncryption(after)) {
+    const condition = secret ? '' : `, even if its namespace has the Secret ${DEFAULT_SECRET}`;
+    return {
+      what: `its backups are stored unencrypted${condition}`,
+      fix: 'to encrypt them, remove the parameter encryption',
+    };
+  }
+  if (secret === undefined) return undefined;
+  return {
+    what: `its backups stop being encrypted and fail, unless its namespace has the Secret ${DEFAULT_SECRET}`,
+    fix: `keep the parameter encryptionSecret with the value ${secret}, or set the parameter encryption to none`,
+  };
 }
 
 export function encryptionWarnings(
@@ -40,14 +61,14 @@ export function encryptionWarnings(
   const oldPlans = new Map(plansOf(base).map((one) => [idOf(one), one.object]));
   return plansOf(head).flatMap((plan) => {
     const old = oldPlans.get(idOf(plan));
-    const secret = old && encryptionSecretOf(old, baseTick);
-    if (!secret || encryptionSecretOf(plan.object, headTick) !== '') return [];
+    const [before, after] = [old && parametersOf(old, baseTick), parametersOf(plan.object, headTick)];
+    const change = before && after && describeChange(before, after);
+    if (change === undefined) return [];
     return diagnosticOf(plan, {
       code: 'EncryptionRemoved',
       severity: 'warning',
       path: ['spec', 'backupClassName'],
-      what: `its backups stop being encrypted, unless its namespace has the Secret ${DEFAULT_SECRET}`,
-      fix: `keep the parameter encryptionSecret with the value ${secret}`,
+      ...change,
     });
   });
 }

@@ -1,6 +1,6 @@
 import type { Session } from '#app/load/session.ts';
 import { resolveBackupClass } from '#backups/api/backup-class.ts';
-import { annotatedParameters, type Parameters } from '#backups/api/parameters.ts';
+import { annotatedParameters, type Parameters, requiredEncryptionSecret } from '#backups/api/parameters.ts';
 import { backupsIn } from '#backups/api/plan-backups.ts';
 import { planSettings, planSettingText } from '#backups/api/plan-settings.ts';
 import { applicationOf, looseReference } from '#backups/api/reference.ts';
@@ -86,7 +86,7 @@ export async function explainPlan(
       strategy?.state === 'found' && templates
         ? destinationOf(strategy.object, { ...own, ...parameters }, namespace, templates)
         : null,
-    encryptionSecret: { ...own, ...parameters }['encryptionSecret'] || null,
+    encryptionSecret: requiredEncryptionSecret({ ...own, ...parameters }) ?? null,
     retention: retention === 'keep-all' ? null : retention,
     retentionPaused: whyRetentionIsPaused(plan, settings, hasDriver),
     verify: planSettingText(plan, settings, 'verify') ?? null,

@@ -33,6 +33,14 @@ export function withoutJobSettings({ [JOB_PARAMETER]: _, ...others }: Parameters
   return others;
 }
 
+/** Whether a class stores unencrypted Backups, whichever Secrets exist. */
+export const endsEncryption = ({ encryption }: Parameters): boolean => encryption === 'none';
+
+/** The Secret without which a backup with these parameters fails. */
+export function requiredEncryptionSecret(parameters: Parameters): string | undefined {
+  return endsEncryption(parameters) ? undefined : parameters['encryptionSecret'] || undefined;
+}
+
 function withPrefix(members: Parameters, prefix: string): Parameters {
   const own = Object.entries(members).filter(([key]) => key.startsWith(prefix));
   return Object.fromEntries(own.map(([key, value]) => [key.slice(prefix.length), value]));

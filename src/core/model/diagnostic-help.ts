@@ -127,7 +127,8 @@ export const DIAGNOSTIC_HELP = {
   UnlistedFile:
     'A new file has a schedule, a claim or a Secret, but the build around it does not include it.',
   MissingReference: 'A schedule or a workload names an object or a key that the repository does not declare.',
-  EncryptionRemoved: 'The change removes the parameter `encryptionSecret` from the backups of a Plan.',
+  EncryptionRemoved:
+    'The change removes the parameter `encryptionSecret` from the backups of a Plan, or sets `encryption` to `none`.',
   DataOverwritten: "The change adds or alters a RestoreJob, which replaces an application's data.",
   ObjectDeleted:
     'The change deletes a claim, a database or backups, or deletes a schedule and creates it again.',

@@ -77,6 +77,13 @@ describe.skipIf(!HELM).each(Object.keys(EXAMPLES))(
       expect(stdout).not.toContain('Not evaluated');
     });
 
+    test('setting encryption to none says that backups are stored unencrypted', async () => {
+      const ended = release.replace('bucket: production', '$&, parameters: { encryption: none }');
+      const cwd = await temporaryFolder({ ...side('base', release), ...side('head', ended) });
+      const { stdout } = await runMinutehand(['diff', '--repo', 'head', '--base', 'base'], { cwd });
+      expect(stdout).toContain('EncryptionRemoved: its backups are stored unencrypted, even if');
+    });
+
     test.each(casesFor(kind, ['validate', 'coverage', 'next']))(
       '%s --verbose names the configuration, and misses no object',
       async (command) => {

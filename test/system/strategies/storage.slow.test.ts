@@ -104,8 +104,8 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
         run('deleteTemplate', secrets, '', { Replacement: { Artifacts, Parameters: named } }),
       check: (Artifacts: string, secrets?: Secrets) =>
         run('checkTemplate', secrets, '', { Check: { Artifacts } }),
-      async upload(secrets?: Secrets, data = 'customers') {
-        const result = await run('template', secrets, data);
+      async upload(secrets?: Secrets, data = 'customers', more = {}) {
+        const result = await run('template', secrets, data, more);
         if (result?.exitCode !== 0) return result;
         const { checksum, sizeBytes } = JSON.parse(result.message.split('\n')[0]);
         Object.assign(artifact, { Checksum: checksum, SizeBytes: sizeBytes });
@@ -325,6 +325,48 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     expect(await backup.files()).toEqual([]);
   });
 
+  test.each<[string, object, RegExp]>([
+    ['a lost Secret', {}, /Secret backup-encryption is missing.*create it again.*encryption to none/],
+    ['a removed parameter', { encryptionSecret: 'key' }, /encryptionSecret to key.*encryption to none/],
+  ])('after %s, a backup stores nothing until the class ends the encryption', async (_, earlier, advice) => {
+    const secrets = { ...passphrase(PHRASE), key: { PASSPHRASE: PHRASE } };
+    const first = await uploaded(backupOn('volume', earlier, undefined, 'orders-100'), secrets);
+    const next = (name: string, parameters = {}) => backupOn('volume', parameters, first.job.Namespace, name);
+    const files = await first.files();
+    const refused = await next('orders-101').upload();
+    expect(refused).toMatchObject(failure(advice));
+    expect(artifactLossInMessage(refused.message, first.artifact.URI)).toBeUndefined();
+    expect(await next('orders-101', { encryption: 'off' }).upload()).toMatchObject(failure(/to none/));
+    expect(await first.files()).toEqual(files);
+
+    await uploaded(next('wiki-101'));
+    const plain = await uploaded(next('orders-102', { ...earlier, encryption: 'none' }), secrets);
+    expect(await readFile(plain.file(), 'utf8')).toBe('customers\n');
+    await uploaded(next('orders-103'));
+  });
+
+  test('a BackupJob with a name of its own stores nothing after the Secret is lost', async () => {
+    const first = await stored('s3', passphrase(PHRASE), 'orders-100');
+    const next = backupOn('s3', {}, first.job.Namespace, 'before-upgrade');
+    expect(await next.upload({}, 'customers', { Previous: first.record })).toMatchObject(
+      failure(/is missing/),
+    );
+  });
+
+  test('a backup without a Secret stores nothing while the previous record cannot be read', async () => {
+    const first = await stored('s3', passphrase(PHRASE), 'orders-100');
+    const files = await first.files();
+    const denied = await behindProxy(
+      (line) => /^GET .*orders-100.*json/.test(line),
+      403,
+      'AccessDenied',
+      'No',
+    );
+    const next = backupOn('s3', {}, first.job.Namespace, 'orders-101');
+    expect(await next.upload(denied)).toMatchObject(failure(/read the record that precedes .* was denied/));
+    expect(await first.files()).toEqual(files);
+  });
+
   const overwrite = (file: string) => writeFile(file, 'x', { flag: 'r+' });
   const LOSSES: [string, (backup: Backup) => Promise<unknown>, string, ArtifactState][] = [
     ['is missing', ({ file }) => rm(file()), PHRASE, 'Missing'],
@@ -438,7 +480,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   test.each<[string, boolean, object, Secrets]>([
     ['the same passphrase', false, {}, passphrase('first')],
     ['a replaced passphrase', true, {}, passphrase('second')],
-    ['a deleted Secret', true, {}, {}],
+    ['a deleted Secret and the end of encryption', true, { encryption: 'none' }, {}],
     [
       'a kept old passphrase',
       false,

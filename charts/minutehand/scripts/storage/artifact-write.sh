@@ -3,12 +3,15 @@
 # Reads:
 #   BACKUP_JOB_UID, RECORD    the BackupJob's uid, and the JSON that describes its Backup
 #   PARAMETERS, KEY_SECRET    the class's parameters as JSON, and the name of the encryption Secret
+#   PREVIOUS_URI              the artifact of the Plan's newest Backup, or nothing
 #   ./dump, ./roles           the files to store
 #   ./data-bytes, ./contents  what the dump container has reported, if anything
 #   The current artifact and ./listing (artifact.sh), and log from shared/fail.sh
 # Leaves the files as they are stored in ./stored, the artifact in the storage, and the termination message.
 # shellcheck shell=dash
 . "${0%/*}/../shared/drain.sh"
+
+ENDING_ADVICE='To store unencrypted Backups, set the BackupClass parameter encryption to none.'
 
 # Prints the optional JSON fields of the record and the report, each after a comma.
 print_facts() {
@@ -29,11 +32,15 @@ print_recorded_facts() {
   printf %s "${text%,\"takenAt\":*}"
 }
 
-# Prints the name of the Plan's newest record. A file's name is PLAN-SLOT[-manual|-undo].UID.EXTENSION.
+# Prints the name of the Plan's newest record. A file's name is PLAN-SLOT[-manual|-undo].UID.EXTENSION, unless a user
+# has named the BackupJob.
 previous_record() {
-  local run='-[0-9]+(-manual|-undo)?\.[0-9a-f]{8}' plan
+  local run='-[0-9]+(-manual|-undo)?\.[0-9a-f]{8}' plan known="${PREVIOUS_URI:-}"
   plan=$(echo "$name" | sed -E "s/$run\\.[a-z]+\$//")
-  grep -E "/$plan$run\\.${name##*.}\\.json\$" listing | sort -n | sed -n '$s|.*/||p'
+  {
+    grep -E "/$plan$run\\.${name##*.}\\.json\$" listing || true
+    grep -F "/${known##*/}.json" listing || true
+  } | sort -n | sed -n '$s|.*/||p'
 }
 
 # Prints a warning if the Plan's previous artifact was encrypted through the same Secret, which no longer decrypts it.
@@ -52,10 +59,31 @@ check_previous_passphrase() (
   fi
 )
 
+is_encryption_ended() { printf %s "${PARAMETERS:-}" | grep -q '[{,]"encryption":"none"'; }
+
 # A misspelled parameter or Secret key also counts as a request, so that it cannot lead to plaintext.
 is_encryption_requested() {
   env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' ||
     printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'
+}
+
+# Without the parameter encryptionSecret, only the previous artifact shows that a Secret has been lost.
+require_unencrypted_predecessor() {
+  local previous secret fix
+  previous=$(previous_record)
+  [ -n "$previous" ] || return 0
+  if ! rclone cat "$directory$previous" >record 2>rclone.log; then
+    # A lifecycle rule would otherwise stop a Plan for good.
+    if is_archived; then return 0; fi
+    fail_to 'read the record that precedes'
+  fi
+  grep -q '"encrypted":true' record || return 0
+  secret=$(record_field passphraseSecret)
+  fix="Secret $KEY_SECRET is missing or empty. To keep encrypting, create it again with the key PASSPHRASE."
+  if [ "${secret:-$KEY_SECRET}" != "$KEY_SECRET" ]; then
+    fix="its BackupClass no longer names a Secret. To keep encrypting, set the parameter encryptionSecret to $secret."
+  fi
+  fail "Nothing was stored, because the Plan's previous Backup is encrypted and $fix $ENDING_ADVICE"
 }
 
 # Moves ./dump and ./roles to ./stored.
@@ -63,7 +91,7 @@ pack() { # true|false, whether to encrypt them
   local encrypt="$1" file
   if $encrypt && ! use_passphrase ENCRYPTION_PASSPHRASE; then
     fail "Encryption is requested, but Secret $KEY_SECRET is missing or has no key PASSPHRASE with one line." \
-      'Create it in this namespace.'
+      "Create it in this namespace. $ENDING_ADVICE"
   fi
   for file in dump roles; do
     [ -f $file ] || continue

@@ -3,7 +3,6 @@
 # rclone's success is no proof: with a setting such as RCLONE_DRY_RUN, it succeeds without doing anything.
 #
 # Reads: URI, the settings in the header of artifact-write.sh, ./dump, and ./roles if the dump container has left it
-#   PREVIOUS_URI is the artifact of the Plan's newest Backup, or nothing.
 # Leaves the artifact in the storage, and its size, checksum, contents and survey in the termination message.
 # shellcheck shell=dash
 set -eu
@@ -36,7 +35,9 @@ if exists .json; then
 fi
 
 encrypted=false
-if is_encryption_requested; then encrypted=true; fi
+if ! is_encryption_ended; then
+  if is_encryption_requested; then encrypted=true; else require_unencrypted_predecessor; fi
+fi
 pack $encrypted
 sum=$(file_checksum stored/dump)
 # BusyBox's wc would read the whole file.

@@ -1,6 +1,6 @@
 /** The conditions that the chart's scripts check in the pod, as far as objects show them beforehand. */
 
-import { JOB_PARAMETER, type Parameters } from '#backups/api/parameters.ts';
+import { JOB_PARAMETER, type Parameters, requiredEncryptionSecret } from '#backups/api/parameters.ts';
 import { planNameOf } from '#backups/api/plan-backups.ts';
 import { planSettings } from '#backups/api/plan-settings.ts';
 import { PLAN } from '#backups/api/resources.ts';
@@ -201,7 +201,8 @@ export function scriptNeeds(
 ): readonly Need[] {
   if (!usesScripts(start)) return [];
   const { parameters, strategyRef } = start;
-  const { secret, service, encryptionSecret } = parameters;
+  const { secret, service } = parameters;
+  const encryptionSecret = requiredEncryptionSecret(parameters);
   const { engine, isShipped } = engineOf(strategyRef.name, parameters, 'dump');
   const hasServer = isShipped && engine !== 'sqlite';
   const needs: Need[] = [];
