@@ -84,6 +84,8 @@ It can end with an offset or a zone such as \`Europe/Berlin\`. The default zone 
 \`'2h ago'\` and \`'in 2h'\` count from \`--now\` or the current time. \`--before\`, \`--start\` and the range of \`backfill\` read \`2h\` as \`'2h ago'\`.
 For every form but RFC 3339, a note on standard error states the time that was understood.
 
+A \`DURATION\` has the units \`s\`, \`m\` or \`min\`, \`h\`, \`d\` and \`w\`, as in \`90min\`, \`1.5h\` or \`1h30m\`. A bare number means seconds.
+
 ## Shared flags
 
 ${[...tables, ...sections].join('\n')}`;

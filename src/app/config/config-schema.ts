@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import type { Registry } from '#app/ports.ts';
 import { typeId } from '#core/model/observed.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
+import { DURATION_PATTERN } from '#core/time/duration.ts';
 import { HOUR } from '#core/time/units.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { dnsLabelProblem } from '#kubernetes/api/metadata.ts';
@@ -62,8 +63,9 @@ function described<Schema extends z.ZodMiniType>(schema: Schema, description: st
 }
 
 function duration(description: string, read: (text: string) => number = readDuration) {
-  const pattern = '^\\s*([0-9]+|([0-9]+[wdhms])+)\\s*$';
-  return z.optional(text(problemOf(read), { description, pattern, examples: ['90s', '5m', '1h30m'] }));
+  return z.optional(
+    text(problemOf(read), { description, pattern: DURATION_PATTERN, examples: ['90s', '5m', '1h30m'] }),
+  );
 }
 
 function readWait(least: number): (text: string) => number {

@@ -6,7 +6,7 @@ import { PLAN_ANNOTATIONS } from '#core/object/known-keys.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type GfsRule, keepsNothing } from '#core/run/gfs.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
-import { type Instant, parseInstant } from '#core/time/instant.ts';
+import { readTime } from '#core/time/written-time.ts';
 import { intendedName } from './annotations.ts';
 
 export const PLAN_KIND_ID = 'backup-plan';
@@ -24,12 +24,6 @@ const PERIODS = new Map<string, keyof GfsRule>([
 function readCount(text: string): number {
   if (!/^\d{1,9}$/.test(text)) throw new Error('is not a whole number of 0 or more');
   return Number(text);
-}
-
-function readInstant(text: string): Instant {
-  const at = parseInstant(text);
-  if (at === undefined) throw new Error('is not an RFC 3339 time');
-  return at;
 }
 
 function readLimit(text: string): number | undefined {
@@ -103,7 +97,7 @@ const SETTINGS = {
   acceptSize: {
     annotation: 'minutehand.dev/accept-size',
     example: '2026-11-29T03:00:00Z',
-    read: readInstant,
+    read: (text: string) => readTime(text),
   },
 };
 type Name = keyof typeof SETTINGS;

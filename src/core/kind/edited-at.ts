@@ -2,6 +2,7 @@ import {
   ALERT_AFTER_ANNOTATION,
   ANNOTATION_PREFIX,
   MAX_DURATION_ANNOTATION,
+  NOTE_ANNOTATION,
 } from '#core/object/annotations.ts';
 import { MUTE_ANNOTATION } from '#core/object/mute.ts';
 import type { JsonObject, KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
@@ -10,9 +11,13 @@ import { valueAt } from '#core/object/value-at.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
 import { FIELD_MANAGER } from './writer.ts';
 
-const REPORTING_ANNOTATIONS = [MUTE_ANNOTATION, ALERT_AFTER_ANNOTATION, MAX_DURATION_ANNOTATION].map(
-  (key) => `f:${key}`,
-);
+/** These annotations tune health and alerts, and do not affect slots. */
+export const REPORTING_ANNOTATIONS = [
+  MUTE_ANNOTATION,
+  ALERT_AFTER_ANNOTATION,
+  MAX_DURATION_ANNOTATION,
+  NOTE_ANNOTATION,
+];
 
 function ownAnnotations(fields: JsonObject): readonly string[] {
   const keys = Object.keys(valueAt(fields, ['f:metadata', 'f:annotations']) ?? {});
@@ -47,7 +52,7 @@ function mayMoveSlots({ fieldsV1 = {} }: ManagedFieldsEntry, fields: readonly un
   return (
     ('f:spec' in fieldsV1 && owned.length === 0) ||
     fields.some((field) => owned.includes(`f:${field}`)) ||
-    ownAnnotations(fieldsV1).some((key) => !REPORTING_ANNOTATIONS.includes(key))
+    ownAnnotations(fieldsV1).some((key) => !REPORTING_ANNOTATIONS.includes(key.slice('f:'.length)))
   );
 }
 

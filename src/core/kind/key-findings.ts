@@ -1,22 +1,19 @@
-import {
-  ALERT_AFTER_ANNOTATION,
-  ANNOTATION_PREFIX,
-  MAX_DURATION_ANNOTATION,
-} from '#core/object/annotations.ts';
+import { ANNOTATION_PREFIX, NOTE_ANNOTATION } from '#core/object/annotations.ts';
 import {
   isKnownAnnotation,
   KNOWN_ANNOTATIONS,
   KNOWN_LABELS,
   PARAMETER_KEY,
 } from '#core/object/known-keys.ts';
-import { MUTE_ANNOTATION, mutedUntil } from '#core/object/mute.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
-import { parseDuration } from '#core/time/duration.ts';
+import { alertValueFindings } from './alert-findings.ts';
+import { REPORTING_ANNOTATIONS } from './edited-at.ts';
 import type { Finding } from './kind.ts';
 import { intendedSchedulingKey } from './near-miss.ts';
 
 type Field = 'annotations' | 'labels';
+type Keyed = Pick<KubeObject, 'kind' | 'metadata'>;
 const FIELDS: readonly Field[] = ['annotations', 'labels'];
 /** A cheap filter before the edit distance: a single typo leaves one half of "minutehand" intact. */
 const RESEMBLES = /minu|hand/i;
@@ -45,7 +42,7 @@ function homeOf(name: string): Field | undefined {
 }
 
 function keyProblem(
-  { kind, metadata }: KubeObject,
+  { kind, metadata }: Keyed,
   field: Field,
   key: string,
   allowed: readonly string[] | undefined,
@@ -63,6 +60,13 @@ function keyProblem(
     const resembles = `${ANNOTATION_PREFIX}${meant}`;
     return { what, fix: `did you mean ${resembles}${place}?`, resembles };
   }
+  // Only a Backup has `notes`.
+  if (name === 'notes' && kind !== 'Backup')
+    return {
+      what: `unknown ${noun} ${key}`,
+      fix: `did you mean ${NOTE_ANNOTATION}?`,
+      resembles: NOTE_ANNOTATION,
+    };
   if (allowed?.includes(name) === false && !name.startsWith(PARAMETER_KEY))
     return {
       what: `the ${noun} ${key} has no meaning on a ${kind}`,
@@ -72,58 +76,20 @@ function keyProblem(
   return { what: `${key} does not belong in metadata.${field}`, fix: `did you mean metadata.${home}?` };
 }
 
-interface ValueRule {
-  readonly key: string;
-  readonly isValid: (value: string) => boolean;
-  readonly what: string;
-  readonly fix: string;
-  /** The annotation affects only notifications. */
-  readonly isForAlerts?: true;
-}
-
-const VALUE_RULES: readonly ValueRule[] = [
-  {
-    key: MAX_DURATION_ANNOTATION,
-    isValid: (value) => Boolean(parseDuration(value)),
-    what: `the annotation ${MAX_DURATION_ANNOTATION} is not a duration, so it has no effect`,
-    fix: 'use a value such as 90m or 36h',
-  },
-  {
-    key: ALERT_AFTER_ANNOTATION,
-    isValid: (value) => parseDuration(value) !== undefined,
-    what: `the annotation ${ALERT_AFTER_ANNOTATION} is not a duration, so it has no effect`,
-    fix: 'use a value such as 0s, 2h or 3d',
-    isForAlerts: true,
-  },
-  {
-    key: MUTE_ANNOTATION,
-    isValid: (value) => mutedUntil(value) !== undefined,
-    what: `the value of ${MUTE_ANNOTATION} is not valid, so the schedule is not muted`,
-    fix: 'use "true", "false", or a time such as 2026-11-29T03:00:00Z',
-    isForAlerts: true,
-  },
-];
-
-function valueFinding({ key, isValid, what, fix }: ValueRule, value: string | undefined): Finding[] {
-  if (value === undefined || isValid(value)) return [];
-  return [{ code: 'InvalidField', severity: 'warning', path: ['metadata', 'annotations', key], what, fix }];
-}
-
 /**
  * Warns about unknown and misplaced `minutehand.dev/` keys in an object's metadata.
  * @param reported other findings about the object, whose keys are not reported again
  * @param allowed the names that have a meaning on this kind (default: all)
  */
 export function keyFindings(
-  object: KubeObject,
+  object: Keyed,
   reported: readonly Finding[] = [],
   allowed?: readonly string[],
 ): Finding[] {
   const { metadata } = object;
   // With `allowed` set, any finding stops a Plan's deletions. A setting for alerts must not stop them.
-  const rules = VALUE_RULES.filter(({ isForAlerts }) => !isForAlerts || allowed === undefined);
-  const unreported = rules.filter(({ key }) => !reported.some(({ path }) => path[2] === key));
-  const findings = unreported.flatMap((rule) => valueFinding(rule, metadata.annotations?.[rule.key]));
+  const values = allowed === undefined ? alertValueFindings(metadata) : [];
+  const findings = values.filter((one) => !reported.some(({ path }) => path[2] === one.path[2]));
   for (const field of FIELDS)
     for (const key in metadata[field]) {
       const problem = hasOurPrefix(key) ? keyProblem(object, field, key, allowed) : undefined;
@@ -132,4 +98,11 @@ export function keyFindings(
       findings.push({ code: 'UnknownKey', severity: 'warning', path: ['metadata', field, key], ...problem });
     }
   return findings;
+}
+
+/** Describes each annotation for health or alerts that is invalid, misspelled or misplaced. */
+export function reportingWarnings(object: Keyed): readonly string[] {
+  return keyFindings(object)
+    .filter(({ path, resembles }) => REPORTING_ANNOTATIONS.includes(resembles ?? String(path[2])))
+    .map(({ what, fix }) => `${what}; ${fix}`);
 }

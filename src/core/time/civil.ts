@@ -31,3 +31,10 @@ export function firstDayOf(month: number): number {
 export function weekdayOf(day: number): number {
   return ((day % 7) + 11) % 7;
 }
+
+export const MONTH_NAMES: readonly string[] = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
+const WEEKDAY_NAMES: readonly string[] = 'Sun Mon Tue Wed Thu Fri Sat'.split(' ');
+
+export function weekdayName(day: number): string {
+  return WEEKDAY_NAMES[weekdayOf(day)] ?? '';
+}

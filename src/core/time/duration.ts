@@ -3,20 +3,25 @@ import { DAY, HOUR, MINUTE, WEEK } from './units.ts';
 /** The limit of Go's time.Duration. */
 const MOST_SECONDS = 9_223_372_036;
 
-const UNITS: Readonly<Record<string, number>> = { w: WEEK, d: DAY, h: HOUR, m: MINUTE, s: 1 };
+const UNITS: Readonly<Record<string, number>> = { w: WEEK, d: DAY, h: HOUR, min: MINUTE, m: MINUTE, s: 1 };
+const PART = /([0-9]+(?:\.[0-9]+)?) ?(min|[wdhms])/g;
+
+/** A duration with units, as the source of a pattern without anchors. */
+export const DURATION_FORM = `${PART.source}( ?${PART.source})*`;
+/** The pattern of what `parseDuration` reads, which the schemas publish. */
+export const DURATION_PATTERN = `^\\s*([0-9]+|${DURATION_FORM})\\s*$`;
+const DURATION = new RegExp(DURATION_PATTERN);
 
 /**
- * Parses a duration in Minutehand's own settings: `1h30m`, `8d`, `2w` or a bare number of seconds.
- * @returns seconds, or undefined for fractions, `ms`, signs, inner spaces and values over 292 years
+ * Parses a duration in Minutehand's flags, settings and annotations: `1h30m`, `1.5h`, `90min`, `8d`, a span as reports
+ * print it (`5 h 12 min`), or a bare number of seconds.
+ * @returns whole seconds, or undefined for `ms`, signs and values over 292 years
  */
 export function parseDuration(text: string): number | undefined {
-  const trimmed = text.trim();
-  if (/^\d+$/.test(trimmed)) return withinReach(Number(trimmed));
-  if (!/^(?:\d+[wdhms])+$/.test(trimmed)) return undefined;
-  let seconds = 0;
-  for (const [, digits = '', unit = ''] of trimmed.matchAll(/(\d+)([wdhms])/g))
-    seconds += Number(digits) * (UNITS[unit] ?? 0);
-  return withinReach(seconds);
+  if (!DURATION.test(text)) return undefined;
+  let seconds = Number(text) || 0;
+  for (const [, count, unit = ''] of text.matchAll(PART)) seconds += Number(count) * (UNITS[unit] ?? 0);
+  return withinReach(Math.round(seconds));
 }
 
 function withinReach(seconds: number): number | undefined {
@@ -75,7 +80,8 @@ function fractionOf(digits: string, scale: bigint): bigint {
 }
 
 /**
- * Parses a jitter window: a Go duration or a bare number of seconds. Slots are whole seconds, so it rounds down.
+ * Parses a jitter window, whose syntax its API defines: a Go duration or a bare number of seconds.
+ * Slots are whole seconds, so it rounds down.
  * @returns undefined if the duration is invalid or negative
  */
 export function parseJitter(text: string): number | undefined {

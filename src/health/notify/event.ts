@@ -17,6 +17,8 @@ export interface AlertEvent {
   readonly message?: string | undefined;
   readonly cause?: string | undefined;
   readonly warnings?: readonly string[] | undefined;
+  /** The text of the annotation `minutehand.dev/note`. */
+  readonly note?: string | undefined;
   readonly logs?: string | undefined;
   readonly logTail?: LogTail | undefined;
   readonly since: Instant;
@@ -32,12 +34,21 @@ export function isUnannounced({ progress, announcedAt }: Alert): boolean {
 }
 
 export function eventOf(alert: Alert, { observations }: View): AlertEvent {
-  const { id, health, reason, since, flapping, ending, progress, note, labels } = alert;
-  const event = { key: keyOfId(id), health, reason, since, flapping, labels, missed: false };
-  if (ending !== undefined)
-    return { ...event, status: ending, endedAt: alert.at, missed: isUnannounced(alert), cause: note };
-  const status = progress === 'new' ? 'firing' : 'reminder';
+  const { id, health, reason, since, flapping, ending, progress, note: storedCause, labels } = alert;
   const seen = observations.get(id);
+  const event = {
+    key: keyOfId(id),
+    health,
+    reason,
+    since,
+    flapping,
+    labels,
+    note: seen?.note,
+    missed: false,
+  };
+  if (ending !== undefined)
+    return { ...event, status: ending, endedAt: alert.at, missed: isUnannounced(alert), cause: storedCause };
+  const status = progress === 'new' ? 'firing' : 'reminder';
   if (seen !== undefined && needsAttention(seen))
     return {
       ...event,
@@ -50,5 +61,5 @@ export function eventOf(alert: Alert, { observations }: View): AlertEvent {
     };
   const current =
     seen === undefined ? 'it was not read in this tick' : `it is now ${seen.health}: ${seen.message}`;
-  return { ...event, status, message: current, cause: note };
+  return { ...event, status, message: current, cause: storedCause };
 }

@@ -20,6 +20,7 @@ function notificationSchema() {
       z.optional(z.array(z.string())),
       "A Plan's first two warnings, with the latest loss of data first",
     ),
+    note: described(z.optional(z.string()), "The text of the schedule's annotation minutehand.dev/note"),
     logs: described(text(), 'The command that prints the log'),
     logTail: described(
       z.optional(z.array(z.string())),

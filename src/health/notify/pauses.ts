@@ -47,7 +47,9 @@ function currentPauses({ observations, isRouted }: View): readonly AlertEvent[] 
   return [...observations.values()].flatMap((seen) => {
     const { key, longPause, isMuted, health, reason } = seen;
     if (longPause === undefined || isMuted || !isRouted(seen)) return [];
-    return isUnhealthy(health) || reason === 'Deleting' ? [] : eventOf(key, longPause);
+    return isUnhealthy(health) || reason === 'Deleting'
+      ? []
+      : { ...eventOf(key, longPause), note: seen.note };
   });
 }
 

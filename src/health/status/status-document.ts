@@ -7,7 +7,7 @@ import type { Installer } from '#core/text/install-advice.ts';
 import { formatInstant, formatOrNull, type Instant } from '#core/time/instant.ts';
 import { toHistoryDocument } from '#health/history/history-document.ts';
 import type { HistoryState } from '#health/history/records.ts';
-import { countHealth, type Diagnosis, type ScheduleHealth } from './health.ts';
+import { allWarnings, countHealth, type Diagnosis, type ScheduleHealth } from './health.ts';
 import type { HealthDocument, StatusDocument } from './status-schema.ts';
 
 export interface HealthReport {
@@ -46,7 +46,8 @@ export function* scheduleDocuments({
   isWhole = false,
 }: HealthReport): Generator<StatusDocument['schedules'][number]> {
   const mask = newMask();
-  for (const { lastSuccess, activeRun, ...row } of rows)
+  for (const { lastSuccess, activeRun, ...row } of rows) {
+    const warnings = allWarnings(row);
     yield {
       ...toObjectDocument(apiVersionOf(row.type), row.key),
       ...toHealthDocument(row, mask),
@@ -60,9 +61,10 @@ export function* scheduleDocuments({
       ...(row.freeze?.state === 'frozen' && { frozenUntil: formatInstant(row.freeze.until) }),
       ...(row.freeze?.state === 'ended' && { hasEnded: true }),
       ...(row.verification && { verification: toVerificationDocument(row.verification) }),
-      ...(row.warnings?.length ? { warnings: row.warnings } : {}),
+      ...(warnings.length > 0 && { warnings }),
       ...toHistoryDocument(row.history, isWhole),
     };
+  }
 }
 
 export function toStatusDocument(

@@ -1,22 +1,15 @@
+import { weekdayName } from '#core/time/civil.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { DAY } from '#core/time/units.ts';
 import { offsetAt, type Zone } from '#core/time/zone.ts';
 import { escapeText } from './escape-text.ts';
-
-const WEEKDAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'] as const;
-export const MONTHS: readonly string[] = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
-
-/** @param dayNumber days since Thursday 1970-01-01; may be negative */
-export function weekdayOf(dayNumber: number): string {
-  return WEEKDAYS[((dayNumber % 7) + 7) % 7] ?? '';
-}
 
 function civil(at: Instant, offset: number): { day: string; date: string; clock: string } {
   const local = instant(at + offset);
   const text = formatInstant(local);
   const seconds = text.slice(17, 19);
   return {
-    day: weekdayOf(Math.floor(local / DAY)),
+    day: weekdayName(Math.floor(local / DAY)),
     date: text.slice(0, 10),
     clock: seconds === '00' ? text.slice(11, 16) : text.slice(11, 19),
   };

@@ -38,11 +38,13 @@ export async function notificationFixture(sinks: readonly object[] = [SINK], con
     const now = new Date(Date.parse('2026-06-10T04:00:00Z') + minute * 60_000).toISOString();
     const result = await run(['reconcile', '-f', 'in', '--state', 'state', '--now', now, ...more], io);
     const requests = receiver.received.slice(before);
-    const events = requests.flatMap(({ body }): string[] =>
-      (JSON.parse(String(body)).events ?? []).map(
-        ({ status, name }: Record<string, string>) => `${status} ${name}`,
-      ),
-    );
+    const events = requests
+      .filter(({ body }) => String(body).startsWith('{'))
+      .flatMap(({ body }): string[] =>
+        (JSON.parse(String(body)).events ?? []).map(
+          ({ status, name }: Record<string, string>) => `${status} ${name}`,
+        ),
+      );
     return { ...result, requests, events };
   }
   return { ...receiver, cwd, env, run, tick };

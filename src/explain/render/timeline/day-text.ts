@@ -1,16 +1,16 @@
+import { MONTH_NAMES, weekdayName } from '#core/time/civil.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { DAY } from '#core/time/units.ts';
 import type { CalendarDay } from '#explain/timeline/days.ts';
-import { MONTHS, weekdayOf } from '#render/text/moment-text.ts';
 
 /** `date` has the form `2026-11-30`. */
 export function dayParts({ number }: Pick<CalendarDay, 'number'>) {
   const date = formatInstant(instant(number * DAY)).slice(0, 10);
   return {
     date,
-    weekday: weekdayOf(number),
+    weekday: weekdayName(number),
     day: Number(date.slice(8)),
-    month: MONTHS[Number(date.slice(5, 7)) - 1] ?? '',
+    month: MONTH_NAMES[Number(date.slice(5, 7)) - 1] ?? '',
     year: date.slice(0, 4),
   };
 }

@@ -40,7 +40,7 @@ export function alertmanagerRequest(notification: Notification, base: string, cl
   const source = { severity: 'warning', cluster, shard: shard && String(shard.index) };
   const scheduleAlert = (event: AlertEvent) => {
     const document = eventDocument(event);
-    const { status, group, kind, namespace, name, health, reason, message, cause, logs } = document;
+    const { status, group, kind, namespace, name, health, reason, message, cause, note, logs } = document;
     const description = [message, cause].filter(Boolean).join(': ') || reason;
     const startsAt = Math.min(event.since, clock);
     const { endedAt } = event;
@@ -58,9 +58,12 @@ export function alertmanagerRequest(notification: Notification, base: string, cl
       annotations: {
         summary: `${alertSubjectText(document)} ${endedAt === undefined ? 'is' : 'was'} ${health}`,
         // Most receivers' templates show only the summary and the description.
-        description: [description, ...(document.logTail ?? []), ...furtherWarnings(document)].join('\n'),
+        description: [description, ...(document.logTail ?? []), ...furtherWarnings(document), note]
+          .filter(Boolean)
+          .join('\n'),
         health,
         reason,
+        note,
         logs: logs ?? undefined,
         ended: endedAt === undefined ? undefined : status,
       },

@@ -16,7 +16,7 @@ function causeKey(event: EventDocument, index: number): string {
   const text = [cause ?? message, ...logTail].join('\n').replace(INCIDENTAL, '');
   const words = text.split(/[^\w.-]+/).filter((word) => word !== name);
   // A warning has advice for one Plan, so its names and times count.
-  return [status, health, reason, ...words, ...(event.warnings ?? [])].join(' ');
+  return [status, health, reason, ...words, event.note, ...(event.warnings ?? [])].join(' ');
 }
 
 /** Reminders come last, because the sink has already received them. */

@@ -146,6 +146,7 @@ export function entryText(events: Entry, named: Entry, quote: Quote): EntryText 
     head: headOf(events, named, quote),
     essential: [
       ...problem,
+      ...line('Note:', event.endedAt === null ? event.note : undefined),
       ...furtherWarnings(event).flatMap((warning) => line('Warning:', warning)),
       ...(needsOwnLogs ? ownLogs : anyLog),
     ],

@@ -10,6 +10,8 @@ import { isPause } from '#health/notify/pauses.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { escapedLogLines } from '#render/text/log-lines.ts';
 import { maskedText } from '#render/text/masked-text.ts';
+import { inert, MAX_TEXT } from './inert.ts';
+import { noteText } from './note-text.ts';
 
 /** A message for chats that is not about alerts. */
 export interface Report {
@@ -38,19 +40,6 @@ export function jsonRequest(url: string, body: unknown): SinkRequest {
   return { url, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
 }
 
-const MAX_TEXT = 300;
-
-/** Any sink may forward text to a chat, so a zero-width space breaks `@channel`, `<!here>` and `<URL|label>`. */
-export function inert(escaped: string, maxLength = MAX_TEXT): string {
-  // Truncate in the middle: a cause starts with the container name, and a log ends with the error.
-  const third = maxLength / 3;
-  const short =
-    escaped.length > maxLength
-      ? `${escaped.slice(0, third - 1)}…${escaped.slice(-2 * third)}`.toWellFormed()
-      : escaped;
-  return short.replace(/@(?!sha256:)|<(?=[!@#]|\w+:)/g, '$&\u200b');
-}
-
 /** With more, one entry could exceed the shortest limit of a chat service. */
 const MAX_WARNINGS = 2;
 
@@ -73,6 +62,7 @@ export function eventDocument(event: AlertEvent, maxLength = MAX_TEXT) {
     message: message === undefined ? null : prose(message),
     cause: cause === undefined ? null : prose(cause),
     ...(warnings.length > 0 && { warnings }),
+    ...(event.note !== undefined && { note: noteText(event.note) }),
     logs: logs === undefined ? null : name(logs),
     ...(logTail.length > 0 && { logTail }),
     since: formatInstant(since),

@@ -77,7 +77,7 @@ export function templateVariables(notification: Notification, { maxLength }: Bod
   const lines = plainBody(notification, maxLength).lines.flatMap((entry) => entry.split('\n'));
   const shard = document.shard && { ...document.shard };
   // A template fails on an undefined variable, so every event has every field.
-  const events = document.events.map((event) => ({ logTail: [], warnings: [], ...event }));
+  const events = document.events.map((event) => ({ logTail: [], warnings: [], note: '', ...event }));
   return { ...document, shard, events, mark: titleMark(notification), lines, text: lines.join('\n') };
 }
 

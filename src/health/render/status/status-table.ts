@@ -8,6 +8,7 @@ import { SLOT_OUTCOMES } from '#health/history/records.ts';
 import { summarize } from '#health/history/summary.ts';
 import { freezeText } from '#health/status/freeze.ts';
 import {
+  allWarnings,
   countHealth,
   furtherWarnings,
   type HealthState,
@@ -54,7 +55,7 @@ export function healthCells(row: ScheduleHealth, now: Instant, isBrief = false):
   const remarks = [
     ...(row.state === 'healthy' ? [] : [row.message]),
     ...(row.freeze ? [freezeText(row.freeze)] : []),
-    ...furtherWarnings(row).map((one) => `warning: ${one}`),
+    ...furtherWarnings({ ...row, warnings: allWarnings(row) }).map((one) => `warning: ${one}`),
     ...(verification?.result === 'Passed' && !(isBrief && isUnhealthy(row.state))
       ? [
           `restore test ${verificationText(isBrief ? { ...verification, restoreSeconds: undefined } : verification, now)}`,

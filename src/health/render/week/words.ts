@@ -7,7 +7,7 @@
 import { plural } from '#core/text/plural.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { type Quote, USUAL_JOB_REASON } from '#health/render/notify/entry-text.ts';
-import { inert } from '#health/render/notify/notification.ts';
+import { inert } from '#health/render/notify/inert.ts';
 import type { Harm } from '#health/week/incidents.ts';
 import type { ScheduleWeek } from '#health/week/schedule-week.ts';
 import { escapeText } from '#render/text/escape-text.ts';
