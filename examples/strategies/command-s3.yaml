@@ -647,6 +647,12 @@ spec:
       rm -rf scratch
 
       report_success test "$script" "$began" >"$TERMINATION_LOG"
+    mongodb/count.sh: |
+      
+      count_rows() {
+        sed -nE 's/^[^\t]*\tdone dumping [`"]?([^.]+\..*) \(([0-9]+) documents?\)$/\1 \2/p' log | without_internal |
+          sed -E '/^[^.]+\.system\.buckets\./!s/^([^.]+\.system\.).*/\1 0/; s/^([^.]+)\..* ([0-9]+)$/\2 \1/'
+      }
     mongodb/definitions.sh: |
       
       print_definitions() {
@@ -662,6 +668,8 @@ spec:
     mongodb/dump.sh: |
       . "${0%/*}/../shared/contents.sh"
       . "${0%/*}/../shared/drain.sh"
+      . "${0%/*}/../shared/tally.sh"
+      . "${0%/*}/../mongodb/count.sh"
       . "${0%/*}/../mongodb/tools.sh"
       . "${0%/*}/../mongodb/renames.sh"
 
@@ -675,6 +683,7 @@ spec:
         fail "The server $DB_HOST has no database with an application's collections. Check that the application writes to it."
       fi
       while read -r name; do record databases "$name"; done <names
+      record_tallies count_rows
       record_renames
       drain archive
       echo 'note: A restore keeps the collections that this Backup lacks. If it fails, the target can be partly restored.' >&2
@@ -1172,6 +1181,38 @@ spec:
         echo "CREATE TABLE $PROBE LIKE $target; ALTER TABLE $PROBE $keep_keys ADD $rule;" \
           "DROP TABLE $PROBE;" >>rehearsal
       }
+    mysql/count.awk: |
+      
+      function end_table() {
+        if (database != "") print rows + 0, database
+        rows = 0
+      }
+
+      /^(\(|INSERT INTO )/ {
+        if (rows >= 1000 || in_program || /^INSERT INTO [^']* VALUES *$/) next
+        gsub(/\\./, "")
+        gsub(/'[^']*'?/, "")
+        rows += 1 + gsub(/\),\(/, "")
+        next
+      }
+
+      /^DELIMITER ;;?$/ { in_program = ($2 == ";;") }
+      in_program { next }
+
+      /^-- Dumping data for table / { end_table() }
+      /^-- Current Database: `/ {
+        end_table()
+        database = substr($0, 23, length($0) - 23)
+        gsub(/``/, "`", database)
+      }
+
+      END { end_table() }
+    mysql/count.sh: |
+      
+      count_rows() { # FILE
+        gzip -d <"$1" | LC_ALL=C grep -a -A 2100 -e '^-- ' -e '^DELIMITER ' | LC_ALL=C cut -b -1100000 |
+          LC_ALL=C awk -f "${0%/*}/../mysql/count.awk"
+      }
     mysql/databases.sh: |
       
       selects_all() { [ "${DATABASES:-*}" = '*' ]; }
@@ -1309,6 +1350,8 @@ spec:
       for db in "${readable[@]}"; do require_whole "$db"; done
     mysql/export.sh: |
       . "${0%/*}/../shared/drain.sh"
+      . "${0%/*}/../shared/tally.sh"
+      . "${0%/*}/../mysql/count.sh"
       . "${0%/*}/../mysql/dropped.sh"
       . "${0%/*}/../mysql/settings.sh"
 
@@ -1382,6 +1425,7 @@ spec:
           record unchecked "The table ${altered%%$'\n'*} was altered during the dump," \
             'so a new column may have only its default.'
         fi
+        if is_countable dump.gz; then record_tallies count_rows dump.gz; fi
         drain dump.gz
       }
     mysql/gaps.sh: |
@@ -2738,6 +2782,9 @@ spec:
         for (i = 1; i <= NR; i++)
           for (k = 1; k < kinds; k++) if (i == 1 || names[k] != "excluded") offer(names[k], i)
         for (i = 2; i <= NR; i++) offer("excluded", i)
+        for (i = 1; i <= count["tallies"]; i++)
+          if (size + length(items["tallies", i]) < 2400) add("tallies", items["tallies", i])
+        names[++kinds] = "tallies"
         for (k = 1; k <= kinds; k++) if (list[names[k]] != "") json = json "," quoted(names[k]) ":[" list[names[k]] "]"
         if (lag != "") json = json ",\"lagSeconds\":" lag
         if (compression != "") json = json ",\"compression\":" compression
@@ -3135,6 +3182,38 @@ spec:
           END { print where; exit (has_failed || !answers || where != "") }' "$1") ||
           fail "The check did not return 1$where. Write it as a condition, such as SELECT count(*) > 0 FROM $2."
       }
+    shared/tally.awk: |
+      
+      /^[0-9]+ ./ {
+        database = substr($0, length($1) + 2)
+        if (!seen[database]++) order[++databases] = database
+        rows = $1 + 0 > 1000 ? 1000 : $1 + 0
+        unit = rows < 10 ? 1 : rows < 100 ? 10 : 100
+        tables[database, rows - rows % unit]++
+      }
+
+      END {
+        for (i = 1; i <= databases; i++) {
+          tally = ""
+          for (rows = 1; rows <= 1000; rows += rows < 10 ? 1 : rows < 100 ? 10 : 100)
+            if ((order[i], rows) in tables) tally = tally " " rows "x" tables[order[i], rows]
+          print "tallies " order[i] "=" substr(tally, 2)
+        }
+      }
+    shared/tally.sh: |
+      
+      MAX_COUNTED_BYTES=67108864
+
+      is_countable() { [ "$(stat -Lc %s "$1")" -le "$MAX_COUNTED_BYTES" ]; } # FILE
+
+      record_tallies() { # COMMAND...
+        local counts
+        if counts=$("$@" 2>/dev/null); then
+          printf '%s\n' "$counts" | LC_ALL=C awk -f "${0%/*}/../shared/tally.awk" >>"$CONTENTS" || true
+        else
+          echo 'The rows could not be counted, so this Backup is compared with others only by its size.' >&2
+        fi
+      }
     sqlite/check.sh: |
       
       query() { sqlite3 -bail -readonly 'file:copy?immutable=1' "$1" </dev/null; }
@@ -3205,13 +3284,24 @@ spec:
           fail "Cannot copy $PLAN_PATH: $(cause)." \
             "${obstacle:-It must be an intact, unencrypted database that the application does not keep locked.}"
       }
+    sqlite/count.sh: |
+      
+      count_rows() {
+        local statements counts rows
+        statements=$(query "SELECT format('SELECT count(*) FROM (SELECT 1 FROM \"%w\" NOT INDEXED LIMIT 1000);', name)
+          FROM pragma_table_list WHERE schema = 'main' AND type = 'table' AND name NOT GLOB 'sqlite_*'") || return
+        counts=$(printf '%s\n' "$statements" | sqlite3 -bail -readonly 'file:copy?immutable=1') || return
+        for rows in 0 $counts; do printf '%s %s\n' "$rows" "$PLAN_PATH"; done
+      }
     sqlite/dump.sh: |
       . "${0%/*}/../shared/contents.sh"
       . "${0%/*}/../shared/drain.sh"
+      . "${0%/*}/../shared/tally.sh"
       . "${0%/*}/../sqlite/common.sh"
       . "${0%/*}/../sqlite/file.sh"
       . "${0%/*}/../sqlite/copy.sh"
       . "${0%/*}/../sqlite/check.sh"
+      . "${0%/*}/../sqlite/count.sh"
 
       find_file
       require_readable
@@ -3220,6 +3310,7 @@ spec:
       check_copy 'The database' quick_check
 
       record databases "$PLAN_PATH"
+      if is_countable copy; then record_tallies count_rows; fi
       if [ ! -s names ]; then
         record missing "$PLAN_PATH has no table." \
           "Set the Plan's parameters dataClaim and path to the file that the application uses."

@@ -733,6 +733,58 @@ spec:
             "$(image_advice "$(dumped_version by "$archive")")."
         fi
       }
+    postgres/count.awk: |
+      
+      BEGIN {
+        IDENTIFIER = "([^ .\"]+|(\"[^\"]*\")+)"
+        TABLE = "^" IDENTIFIER "[.]" IDENTIFIER
+      }
+
+      function name_after(words,    rest) {
+        rest = substr($0, index($0, words) + length(words))
+        return match(rest, TABLE) ? substr(rest, 1, RLENGTH) : ""
+      }
+
+      !has_rows {
+        if (/^CREATE (UNLOGGED )?TABLE /) created = name_after("TABLE ")
+        else if (sub(/^INHERITS \(/, "INHERITS ") && sub(/[,)][^"]*$/, "")) parent[created] = name_after("INHERITS ")
+        else if (/^ALTER TABLE ONLY .* ATTACH PARTITION /) parent[name_after(" ATTACH PARTITION ")] = name_after("ONLY ")
+        has_rows = ($0 == "-- minutehand: rows")
+        next
+      }
+
+      /^COPY / && name_after("COPY ") != "" {
+        table = name_after("COPY ")
+        left = 1000
+        next
+      }
+      $0 == "\\." { left = 0 }
+      left > 0 {
+        left--
+        own[table]++
+      }
+
+      END {
+        for (table in own) {
+          root = table
+          for (depth = 0; root in parent && depth < 32; depth++) root = parent[root]
+          if (root ~ /^_timescaledb_/) continue
+          match(root, "^" IDENTIFIER)
+          rows[substr(root, RLENGTH + 2)] += own[table]
+        }
+        print 0, ENVIRON["DATABASE"]
+        for (name in rows) print rows[name], ENVIRON["DATABASE"]
+      }
+    postgres/count.sh: |
+      
+      count_rows() { # NAME of the database
+        {
+          pg_restore --section=pre-data -f - dump && echo '-- minutehand: rows' &&
+            pg_restore --data-only -f - dump | first_rows
+        } | DATABASE=$1 LC_ALL=C awk -f "${0%/*}/../postgres/count.awk"
+      }
+
+      first_rows() { { LC_ALL=C grep -a -A 1000 '^COPY ' || [ $? = 1 ]; } | LC_ALL=C cut -b -300; }
     postgres/destination.sh: |
       
       DATABASE_VARIABLES=(dump_encoding dump_client restore_options mode target target_exists owns_target target_key admin_db
@@ -799,12 +851,14 @@ spec:
       #!/usr/bin/env bash
       set -euo pipefail
       . "${0%/*}/../shared/contents.sh"
+      . "${0%/*}/../shared/tally.sh"
       . "${0%/*}/../postgres/step.sh"
       . "${0%/*}/../postgres/cause.sh"
       . "${0%/*}/../postgres/session.sh"
       . "${0%/*}/../postgres/archive.sh"
       . "${0%/*}/../postgres/compression.sh"
       . "${0%/*}/../postgres/standby.sh"
+      . "${0%/*}/../postgres/count.sh"
       . "${0%/*}/../postgres/exclusions.sh"
       . "${0%/*}/../postgres/rewrites.sh"
       . "${0%/*}/../postgres/size.sh"
@@ -833,6 +887,7 @@ spec:
       if [ -e "$tmp/unconfirmed" ]; then
         record unchecked "A proxy or a connection limit hid which server the dump of $database is from."
       fi
+      if is_countable dump; then record_tallies count_rows "$database"; fi
 
       excluded=$(report_exclusions "$database")
       warn_about_settings
@@ -3749,6 +3804,9 @@ spec:
         for (i = 1; i <= NR; i++)
           for (k = 1; k < kinds; k++) if (i == 1 || names[k] != "excluded") offer(names[k], i)
         for (i = 2; i <= NR; i++) offer("excluded", i)
+        for (i = 1; i <= count["tallies"]; i++)
+          if (size + length(items["tallies", i]) < 2400) add("tallies", items["tallies", i])
+        names[++kinds] = "tallies"
         for (k = 1; k <= kinds; k++) if (list[names[k]] != "") json = json "," quoted(names[k]) ":[" list[names[k]] "]"
         if (lag != "") json = json ",\"lagSeconds\":" lag
         if (compression != "") json = json ",\"compression\":" compression
@@ -4059,6 +4117,38 @@ spec:
         write_message "$message"
         printf '%s\n' "$message" >&2
         return "$status"
+      }
+    shared/tally.awk: |
+      
+      /^[0-9]+ ./ {
+        database = substr($0, length($1) + 2)
+        if (!seen[database]++) order[++databases] = database
+        rows = $1 + 0 > 1000 ? 1000 : $1 + 0
+        unit = rows < 10 ? 1 : rows < 100 ? 10 : 100
+        tables[database, rows - rows % unit]++
+      }
+
+      END {
+        for (i = 1; i <= databases; i++) {
+          tally = ""
+          for (rows = 1; rows <= 1000; rows += rows < 10 ? 1 : rows < 100 ? 10 : 100)
+            if ((order[i], rows) in tables) tally = tally " " rows "x" tables[order[i], rows]
+          print "tallies " order[i] "=" substr(tally, 2)
+        }
+      }
+    shared/tally.sh: |
+      
+      MAX_COUNTED_BYTES=67108864
+
+      is_countable() { [ "$(stat -Lc %s "$1")" -le "$MAX_COUNTED_BYTES" ]; } # FILE
+
+      record_tallies() { # COMMAND...
+        local counts
+        if counts=$("$@" 2>/dev/null); then
+          printf '%s\n' "$counts" | LC_ALL=C awk -f "${0%/*}/../shared/tally.awk" >>"$CONTENTS" || true
+        else
+          echo 'The rows could not be counted, so this Backup is compared with others only by its size.' >&2
+        fi
       }
     storage/artifact-read.sh: |
       

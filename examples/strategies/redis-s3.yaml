@@ -2091,6 +2091,9 @@ spec:
         for (i = 1; i <= NR; i++)
           for (k = 1; k < kinds; k++) if (i == 1 || names[k] != "excluded") offer(names[k], i)
         for (i = 2; i <= NR; i++) offer("excluded", i)
+        for (i = 1; i <= count["tallies"]; i++)
+          if (size + length(items["tallies", i]) < 2400) add("tallies", items["tallies", i])
+        names[++kinds] = "tallies"
         for (k = 1; k <= kinds; k++) if (list[names[k]] != "") json = json "," quoted(names[k]) ":[" list[names[k]] "]"
         if (lag != "") json = json ",\"lagSeconds\":" lag
         if (compression != "") json = json ",\"compression\":" compression

@@ -364,6 +364,8 @@ strategies:
       - postgres/clean-up.sh
       - postgres/common.sh
       - postgres/compression.sh
+      - postgres/count.awk
+      - postgres/count.sh
       - postgres/destination.sh
       - postgres/dump-database.sh
       - postgres/dump.sh
@@ -419,6 +421,8 @@ strategies:
       - shared/restore-destination.sh
       - shared/restore-frame.sh
       - shared/restore-report.sh
+      - shared/tally.awk
+      - shared/tally.sh
       - storage/artifact-read.sh
       - storage/artifact-write.sh
       - storage/artifact.sh
@@ -773,6 +777,8 @@ strategies:
       - postgres/clean-up.sh
       - postgres/common.sh
       - postgres/compression.sh
+      - postgres/count.awk
+      - postgres/count.sh
       - postgres/destination.sh
       - postgres/dump-database.sh
       - postgres/dump.sh
@@ -828,6 +834,8 @@ strategies:
       - shared/restore-destination.sh
       - shared/restore-frame.sh
       - shared/restore-report.sh
+      - shared/tally.awk
+      - shared/tally.sh
       - storage/artifact-read.sh
       - storage/artifact-write.sh
       - storage/artifact.sh
@@ -1914,6 +1922,7 @@ strategies:
       - command/restore.sh
       - command/run.sh
       - command/test.sh
+      - mongodb/count.sh
       - mongodb/definitions.sh
       - mongodb/dump.sh
       - mongodb/load.sh
@@ -1927,6 +1936,8 @@ strategies:
       - mysql/checks.sh
       - mysql/connect.sh
       - mysql/constraints.sh
+      - mysql/count.awk
+      - mysql/count.sh
       - mysql/databases.sh
       - mysql/dropped.sh
       - mysql/dump.sh
@@ -1965,9 +1976,12 @@ strategies:
       - shared/restore-report.sh
       - shared/sql-check.awk
       - shared/sql-check.sh
+      - shared/tally.awk
+      - shared/tally.sh
       - sqlite/check.sh
       - sqlite/common.sh
       - sqlite/copy.sh
+      - sqlite/count.sh
       - sqlite/dump.sh
       - sqlite/file.sh
       - sqlite/replace.sh
@@ -2411,6 +2425,7 @@ strategies:
       - command/restore.sh
       - command/run.sh
       - command/test.sh
+      - mongodb/count.sh
       - mongodb/definitions.sh
       - mongodb/dump.sh
       - mongodb/load.sh
@@ -2424,6 +2439,8 @@ strategies:
       - mysql/checks.sh
       - mysql/connect.sh
       - mysql/constraints.sh
+      - mysql/count.awk
+      - mysql/count.sh
       - mysql/databases.sh
       - mysql/dropped.sh
       - mysql/dump.sh
@@ -2462,9 +2479,12 @@ strategies:
       - shared/restore-report.sh
       - shared/sql-check.awk
       - shared/sql-check.sh
+      - shared/tally.awk
+      - shared/tally.sh
       - sqlite/check.sh
       - sqlite/common.sh
       - sqlite/copy.sh
+      - sqlite/count.sh
       - sqlite/dump.sh
       - sqlite/file.sh
       - sqlite/replace.sh

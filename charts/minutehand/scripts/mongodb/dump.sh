@@ -5,6 +5,8 @@
 # Leaves: a gzipped archive of the whole server on standard output, and its databases in CONTENTS
 . "${0%/*}/../shared/contents.sh"
 . "${0%/*}/../shared/drain.sh"
+. "${0%/*}/../shared/tally.sh"
+. "${0%/*}/../mongodb/count.sh"
 . "${0%/*}/../mongodb/tools.sh"
 . "${0%/*}/../mongodb/renames.sh"
 
@@ -18,6 +20,7 @@ if [ ! -s names ]; then
   fail "The server $DB_HOST has no database with an application's collections. Check that the application writes to it."
 fi
 while read -r name; do record databases "$name"; done <names
+record_tallies count_rows
 record_renames
 drain archive
 echo 'note: A restore keeps the collections that this Backup lacks. If it fails, the target can be partly restored.' >&2

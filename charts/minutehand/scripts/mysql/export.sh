@@ -5,6 +5,8 @@
 # Reads: FORMAT, the connection and dump_flags
 # Leaves: ./facts, and a record in CONTENTS
 . "${0%/*}/../shared/drain.sh"
+. "${0%/*}/../shared/tally.sh"
+. "${0%/*}/../mysql/count.sh"
 . "${0%/*}/../mysql/dropped.sh"
 . "${0%/*}/../mysql/settings.sh"
 
@@ -90,5 +92,6 @@ print_dump() {
     record unchecked "The table ${altered%%$'\n'*} was altered during the dump," \
       'so a new column may have only its default.'
   fi
+  if is_countable dump.gz; then record_tallies count_rows dump.gz; fi
   drain dump.gz
 }

@@ -9,12 +9,14 @@
 #   lines in the Backup's contents, and the termination message
 set -euo pipefail
 . "${0%/*}/../shared/contents.sh"
+. "${0%/*}/../shared/tally.sh"
 . "${0%/*}/../postgres/step.sh"
 . "${0%/*}/../postgres/cause.sh"
 . "${0%/*}/../postgres/session.sh"
 . "${0%/*}/../postgres/archive.sh"
 . "${0%/*}/../postgres/compression.sh"
 . "${0%/*}/../postgres/standby.sh"
+. "${0%/*}/../postgres/count.sh"
 . "${0%/*}/../postgres/exclusions.sh"
 . "${0%/*}/../postgres/rewrites.sh"
 . "${0%/*}/../postgres/size.sh"
@@ -46,6 +48,7 @@ dump_after_rewrites "$database" --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600
 if [ -e "$tmp/unconfirmed" ]; then
   record unchecked "A proxy or a connection limit hid which server the dump of $database is from."
 fi
+if is_countable dump; then record_tallies count_rows "$database"; fi
 
 # Report what the dump lacks.
 excluded=$(report_exclusions "$database")

@@ -27,6 +27,10 @@ END {
     for (k = 1; k < kinds; k++) if (i == 1 || names[k] != "excluded") offer(names[k], i)
   # A pattern can exclude hundreds of databases. They get the rest, because only a whole list of databases shows a loss.
   for (i = 2; i <= NR; i++) offer("excluded", i)
+  # The tallies get what is left after that. A database without one is still compared by size.
+  for (i = 1; i <= count["tallies"]; i++)
+    if (size + length(items["tallies", i]) < 2400) add("tallies", items["tallies", i])
+  names[++kinds] = "tallies"
   for (k = 1; k <= kinds; k++) if (list[names[k]] != "") json = json "," quoted(names[k]) ":[" list[names[k]] "]"
   if (lag != "") json = json ",\"lagSeconds\":" lag
   if (compression != "") json = json ",\"compression\":" compression

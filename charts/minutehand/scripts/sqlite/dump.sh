@@ -6,10 +6,12 @@
 # owner and group of the file and the mode of its directory
 . "${0%/*}/../shared/contents.sh"
 . "${0%/*}/../shared/drain.sh"
+. "${0%/*}/../shared/tally.sh"
 . "${0%/*}/../sqlite/common.sh"
 . "${0%/*}/../sqlite/file.sh"
 . "${0%/*}/../sqlite/copy.sh"
 . "${0%/*}/../sqlite/check.sh"
+. "${0%/*}/../sqlite/count.sh"
 
 find_file
 require_readable
@@ -18,6 +20,7 @@ copy_database "$obstacle"
 check_copy 'The database' quick_check
 
 record databases "$PLAN_PATH"
+if is_countable copy; then record_tallies count_rows; fi
 if [ ! -s names ]; then
   record missing "$PLAN_PATH has no table." \
     "Set the Plan's parameters dataClaim and path to the file that the application uses."

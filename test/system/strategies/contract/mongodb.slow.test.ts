@@ -122,7 +122,10 @@ describeWith(
       ]);
 
       expect(await site.take()).toMatchObject(passes());
-      expect(site.newest().contents).toEqual({ databases: ['shop'] });
+      expect(site.newest().contents).toEqual({
+        databases: ['shop'],
+        tallies: [expect.stringMatching(/^shop=/)],
+      });
     });
 
     test("a restore brings back an application's collection in admin, keeps Percona's, and warns about users", async () => {

@@ -40,6 +40,7 @@ describeWith(['helm', 'rclone', 'busybox'], 'PostgreSQL', async () => {
         databases: ['app'],
         excluded: ['database photos'],
         compression: 'zstd',
+        tallies: [expect.stringMatching(/^app=/)],
         identity: expect.stringMatching(/^\d{19}$/),
       });
       expect((await site.health()).state).toBe('healthy');
@@ -49,7 +50,11 @@ describeWith(['helm', 'rclone', 'busybox'], 'PostgreSQL', async () => {
       const db = await Database.on(operated, OWNER);
       await operated.sql('REVOKE EXECUTE ON FUNCTION pg_control_system() FROM PUBLIC', 'app');
       const site = await backUp(db);
-      expect(site.newest().contents).toEqual({ databases: ['app'], compression: 'zstd' });
+      expect(site.newest().contents).toEqual({
+        databases: ['app'],
+        compression: 'zstd',
+        tallies: [expect.stringMatching(/^app=/)],
+      });
       expect((await site.health()).state).toBe('healthy');
     });
 
@@ -59,6 +64,7 @@ describeWith(['helm', 'rclone', 'busybox'], 'PostgreSQL', async () => {
       db.set({ secrets: { 'db-backup': { ...db.environment(), PGDATABASE: 'postgresql:///app' } } });
       expect((await backUp(db)).newest().contents).toEqual({
         compression: 'zstd',
+        tallies: [expect.stringMatching(/^app=/)],
         identity: expect.stringMatching(/^\d{19}$/),
         databases: ['app'],
         excluded: ['database photos'],
