@@ -8,6 +8,7 @@ import {
 import { newBackup } from '#backups/api/backup.ts';
 import { MAX_BACKUP_JOB_NAME } from '#backups/api/name-limits.ts';
 import { applicationOf, LocalReference, TypedReference } from '#backups/api/reference.ts';
+import { StoredFloors } from '#backups/data-loss/floors.ts';
 import { undoName } from '#backups/restore/undo-backup.ts';
 import { Contents, shortcomingsOf } from '#backups/storage/contents.ts';
 import { formatOf } from '#backups/storage/formats.ts';
@@ -33,6 +34,7 @@ const StoredRecord = z.object({
     writer: z.optional(z.string()),
     writerName: z.optional(z.string()),
     imageVersion: z.optional(z.string()),
+    floors: z.optional(StoredFloors),
   }),
   takenAt: z.string(),
   sizeBytes: z.int(),
@@ -155,6 +157,7 @@ function backupOf(
     artifact: { uri, sizeBytes, checksum },
     dataBytes,
     contents,
+    floors: record.backup.floors,
     warnings: shortcomingsOf(contents).join(' '),
     annotations: omitUndefined({
       [IMPORTED_ANNOTATION]: formatInstant(now),

@@ -42,6 +42,8 @@ export const WARNINGS_ANNOTATION = 'minutehand.dev/warnings';
 export const NOTES_ANNOTATION = 'minutehand.dev/notes';
 /** What a Backup holds and what it left out, as JSON. */
 export const CONTENTS_ANNOTATION = 'minutehand.dev/contents';
+/** The least that each database held in the days before a Backup, as JSON. */
+export const FLOORS_ANNOTATION = 'minutehand.dev/floors';
 /** The size of a Backup's data once it is loaded, as its pod has reported it. */
 export const DATA_BYTES_ANNOTATION = 'minutehand.dev/data-bytes';
 /** The state in which a Backup's artifact was found, as JSON. It is written when the state changes. */

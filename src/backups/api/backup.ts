@@ -8,6 +8,7 @@ import {
   ARTIFACT_ANNOTATION,
   CONTENTS_ANNOTATION,
   DATA_BYTES_ANNOTATION,
+  FLOORS_ANNOTATION,
   NOTES_ANNOTATION,
   WARNINGS_ANNOTATION,
 } from './annotations.ts';
@@ -46,6 +47,7 @@ export interface BackupFields
   readonly name: string;
   readonly namespace: string;
   readonly takenAt: Instant;
+  readonly floors: readonly string[] | undefined;
   readonly parameters: Readonly<Record<string, string>>;
   readonly annotations: Readonly<Record<string, string>>;
   readonly labels?: Readonly<Record<string, string>>;
@@ -54,7 +56,7 @@ export interface BackupFields
 /** Builds a Ready Backup of the Job driver. It has no owner reference, because it must outlive its BackupJob. */
 export function newBackup(fields: BackupFields): KubeObject {
   const { name, namespace, applicationRef, planRef, strategyRef } = fields;
-  const { artifact, warnings, notes, dataBytes, contents } = fields;
+  const { artifact, warnings, notes, dataBytes, contents, floors } = fields;
   const { labels, annotations } = provenanceOf({
     plan: planRef?.name,
     application: applicationOf(applicationRef),
@@ -74,6 +76,7 @@ export function newBackup(fields: BackupFields): KubeObject {
         ...(notes && { [NOTES_ANNOTATION]: notes }),
         ...(dataBytes && { [DATA_BYTES_ANNOTATION]: `${dataBytes}` }),
         ...(contents && { [CONTENTS_ANNOTATION]: canonicalJson(contents) }),
+        ...(floors && { [FLOORS_ANNOTATION]: canonicalJson(floors) }),
         [ARTIFACT_ANNOTATION]: canonicalJson(artifact ?? {}),
       },
     },

@@ -1,10 +1,13 @@
 /** Compares two Backups. An emptied database still backs up successfully, so only a comparison shows the loss. */
 
 import { CONTENTS_ANNOTATION } from '#backups/api/annotations.ts';
-import type { ReadyBackup } from '#backups/api/plan-backups.ts';
+import { isOfSameApplication, type ReadyBackup } from '#backups/api/plan-backups.ts';
 import { engineIn } from '#backups/database/engine.ts';
+import { lacksDatabase } from '#backups/storage/contents.ts';
 import { isExcludedDatabase } from './excluded-databases.ts';
+import { floorsBetween } from './floors.ts';
 import { hasCollapsed, hasRecovered, isUnderATenth } from './sizes.ts';
+import { type Halving, halvingOf, isFullyTallied, joinTallies, type Tally, talliesOf } from './tallies.ts';
 
 /** The changes that the user has declared as intended. */
 export interface Acceptance {
@@ -15,8 +18,9 @@ export interface Acceptance {
 
 /** Something that an earlier Backup has, and a later one lacks. */
 export interface Shortfall {
-  readonly kind: 'size' | 'database';
-  readonly database?: string;
+  readonly kind: 'size' | 'database' | 'rows';
+  readonly database?: string | undefined;
+  readonly halving?: Halving;
   /** False for a mere halving, which caches and queues go through in ordinary use. */
   readonly isSevere: boolean;
   readonly isRegainedBy: (later: ReadyBackup) => boolean;
@@ -53,7 +57,7 @@ function isExcluded(name: string, { contents }: ReadyBackup, { excludeDatabases 
 /** Smaller artifacts are not compared by size, because they consist mostly of headers. */
 const MIN_COMPARED_BYTES = 1024;
 
-export const BY_SIZE: Comparison = {
+const BY_SIZE: Comparison = {
   appliesTo: ({ sizeBytes }) => sizeBytes !== undefined,
   compare: (earlier, later, accepted) => {
     if (earlier.takenAt <= accepted.acceptedUntil) return [];
@@ -80,4 +84,56 @@ const BY_DATABASES: Comparison = {
   },
 };
 
-export const COMPARISONS: readonly Comparison[] = [BY_SIZE, BY_DATABASES];
+/** The tally of one database, or without a name, that of all. */
+function tallyIn(backup: ReadyBackup, database: string | undefined): Tally | undefined {
+  if (database !== undefined) return talliesOf(backup).get(database);
+  return isFullyTallied(backup) ? joinTallies(talliesOf(backup)) : undefined;
+}
+
+/** The floor of each database. Across a rename, the names can differ, so all databases count as one without a name. */
+function comparedFloors(earlier: ReadyBackup, later: ReadyBackup): ReadonlyMap<string | undefined, Tally> {
+  if (talliesOf(earlier).size === 0) return new Map();
+  const floors = floorsBetween(earlier, later);
+  if (isOfSameApplication(earlier.object, later.object)) return floors;
+  return new Map(isFullyTallied(earlier) ? [[undefined, joinTallies(floors)]] : []);
+}
+
+interface LostRows {
+  readonly last: ReadyBackup;
+  readonly database: string | undefined;
+  readonly floor: Tally;
+}
+
+function hasRowsAgain(
+  backup: ReadyBackup,
+  { last, database, floor }: LostRows,
+  accepted: Acceptance,
+): boolean {
+  const name = isOfSameApplication(last.object, backup.object) ? database : undefined;
+  const tally = tallyIn(backup, name);
+  if (tally !== undefined) return halvingOf(floor, tally) === undefined;
+  if (name !== undefined && lacksDatabase(name, backup.contents)) return isExcluded(name, backup, accepted);
+  // The dump has become too large to count, or the count has failed. An emptied one can have over half of the size.
+  return (backup.sizeBytes ?? 0) >= (last.sizeBytes ?? 0);
+}
+
+const BY_ROWS: Comparison = {
+  // Skipping the Backups without a tally would compare with one from before the dump became too large to count.
+  appliesTo: BY_SIZE.appliesTo,
+  compare: (earlier, later, accepted) => {
+    if (earlier.takenAt <= accepted.acceptedUntil) return [];
+    return [...comparedFloors(earlier, later)].flatMap(([database, floor]): readonly Shortfall[] => {
+      const tally = tallyIn(later, database);
+      const halving = tally && halvingOf(floor, tally);
+      if (!halving || (database !== undefined && isExcluded(database, later, accepted))) return [];
+      const isRegainedBy = (one: ReadyBackup): boolean =>
+        hasRowsAgain(one, { last: earlier, database, floor }, accepted);
+      return [{ kind: 'rows', database, halving, isSevere: halving.isSevere, isRegainedBy }];
+    });
+  },
+};
+
+export const COMPARISONS: readonly Comparison[] = [BY_SIZE, BY_DATABASES, BY_ROWS];
+
+/** A move to another chart or operator often changes the names of the databases. */
+export const COMPARISONS_ACROSS_RENAMES: readonly Comparison[] = [BY_SIZE, BY_ROWS];

@@ -12,8 +12,14 @@ import { sizeText } from '#core/text/size-text.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { DataLoss } from './data-losses.ts';
 import { hasGrown } from './sizes.ts';
+import { halvedTables, halvingText, talliesOf } from './tallies.ts';
 
-const CODES = { size: 'BackupShrank', database: 'BackupLostDatabase', rebuild: 'BackupNotRestored' } as const;
+const CODES = {
+  size: 'BackupShrank',
+  rows: 'BackupShrank',
+  database: 'BackupLostDatabase',
+  rebuild: 'BackupNotRestored',
+} as const;
 
 /** The losses that have followed one Backup. */
 export interface LossReport {
@@ -24,16 +30,32 @@ export interface LossReport {
 }
 
 export function isDip({ kind, isSevere }: DataLoss): boolean {
-  return kind === 'size' && !isSevere;
+  return kind !== 'rebuild' && !isSevere;
 }
 
-/** @param databases all that were lost after the same Backup */
-function lossText({ kind, last, first, renamedTo }: DataLoss, databases: readonly string[]): string {
+function databasesOf(losses: readonly DataLoss[], kind: DataLoss['kind']): readonly string[] {
+  return losses.flatMap((loss) => (loss.kind === kind ? (loss.database ?? []) : []));
+}
+
+/** Describes only the worst fall, because a chat's message must have room for the command. */
+function shrinkageText(losses: readonly DataLoss[]): string | undefined {
+  const ofRows = losses.filter(({ kind }) => kind === 'rows');
+  const falls = [...ofRows, ...losses.filter(({ kind }) => kind === 'size')];
+  const worst = falls.find(({ isSevere }) => isSevere) ?? falls[0];
+  if (worst === undefined) return undefined;
+  const { last, first, halving, database } = worst;
+  if (!halving) return `the data shrank from ${sizeText(last.sizeBytes)} to ${sizeText(first?.sizeBytes)}`;
+  const others = databasesOf(ofRows, 'rows').filter((name) => name !== database);
+  return halvingText(halving, database) + (others.length > 0 ? ` (also in ${listed(others, 3)})` : '');
+}
+
+/** @param losses all that have followed the same Backup */
+function lossText({ kind, last, renamedTo }: DataLoss, losses: readonly DataLoss[]): string {
+  const databases = databasesOf(losses, 'database');
   const { name } = last.key;
   if (kind === 'rebuild') return `the application may be empty: the imported Backup ${name} is not restored`;
   const vanished = `the ${databases.length === 1 ? 'database' : 'databases'} ${listed(databases, 3)} vanished`;
-  const shrank = `the data shrank from ${sizeText(last.sizeBytes)} to ${sizeText(first?.sizeBytes)}`;
-  const changes = [databases.length > 0 && vanished, kind === 'size' && shrank];
+  const changes = [databases.length > 0 && vanished, shrinkageText(losses)];
   const origin = renamedTo
     ? ` of the Plan's earlier application ${referenceText(applicationIn(last.object))}`
     : '';
@@ -47,7 +69,29 @@ function flagsAfterRename(last: ReadyBackup, target: Application): string {
   return `${shell` --target ${targetArgument(target)}`}${parameterFlags} --backup-first`;
 }
 
-/** Restoring the whole Backup for one lost database would also set the others back. */
+/** Whether half of the database's tables have lost most of their rows, however few those tables are. */
+function looksEmptied(database: string, last: ReadyBackup, first: ReadyBackup): boolean {
+  const [before, after] = [talliesOf(last).get(database), talliesOf(first).get(database)];
+  if (before === undefined || after === undefined) return false;
+  return before.length > 0 && 2 * halvedTables(before, after) >= before.length;
+}
+
+/**
+ * The databases to restore, or none for all. Restoring the whole Backup for one lost database would also set the others
+ * back. But a lost volume empties all, including those that have no tally, or too few tables for a verdict.
+ */
+function databasesToRestore(losses: readonly DataLoss[]): readonly string[] {
+  const lost = [...databasesOf(losses, 'database'), ...databasesOf(losses, 'rows')];
+  const { last, first } = losses.find(({ kind }) => kind === 'rows') ?? {};
+  if (last === undefined || first === undefined) return lost;
+  const others = (last.contents?.databases ?? []).filter((name) => !lost.includes(name));
+  const mayBeAll =
+    last.contents?.identity !== first.contents?.identity ||
+    losses.some(({ kind }) => kind === 'size') ||
+    others.some((name) => looksEmptied(name, last, first));
+  return mayBeAll ? [] : lost;
+}
+
 function restoreCommand({ kind, last, renamedTo }: DataLoss, databases: readonly string[]): string {
   const { key, contents } = last;
   if (kind === 'rebuild') return shell`minutehand restore --lost -n ${key.namespace} --backup-first`;
@@ -68,7 +112,8 @@ function acceptAdvice(takenAt: Instant): string {
   return `accept that with this Plan annotation in Git: ${acceptAnnotation(takenAt)}`;
 }
 
-function adviceFor(loss: DataLoss, databases: readonly string[]): string {
+function adviceFor(loss: DataLoss, losses: readonly DataLoss[]): string {
+  const databases = databasesToRestore(losses);
   const { kind, last, isOpen, wasRestored } = loss;
   const { plan, key, takenAt, application } = last;
   const backUp = shell`minutehand run plan/${plan} -n ${key.namespace}`;
@@ -80,7 +125,7 @@ function adviceFor(loss: DataLoss, databases: readonly string[]): string {
   // A webhook's text loses its middle after 300 characters, and this long command must stay whole.
   if (loss.renamedTo)
     return `if that is intended, ${accept}; otherwise run ${restoreCommand(loss, databases)}`;
-  if (isDip(loss) && databases.length === 0) return `${accept}, or run ${restoreCommand(loss, databases)}`;
+  if (losses.every(isDip)) return `${accept}, or run ${restoreCommand(loss, databases)}`;
   return `run ${restoreCommand(loss, databases)}, or ${accept}`;
 }
 
@@ -118,14 +163,13 @@ export function lossReports(judgement: Judgement): readonly LossReport[] {
     const open = all.filter(({ isOpen }) => isOpen);
     const losses = open.length > 0 ? open : all;
     const main = losses[0] as DataLoss;
-    const databases = losses.flatMap(({ database }) => database ?? []);
     const finding: Finding = {
       code: CODES[main.kind],
       severity: main.isOpen ? 'warning' : 'note',
       path: ['metadata', 'name'],
-      what: lossText(main, databases),
+      what: lossText(main, losses),
       why: 'the application may have lost data, so retention keeps this Backup',
-      fix: adviceFor(main, databases),
+      fix: adviceFor(main, losses),
       ...survivalTexts(main, judgement),
     };
     return { last, losses, finding };

@@ -9,18 +9,20 @@ import { concurrentWriters } from '#backups/storage/writers.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { DAY } from '#core/time/units.ts';
 import { type Acceptance, COMPARISONS, type Comparison } from './comparisons.ts';
+import type { Halving } from './tallies.ts';
 
 export interface DataLoss {
-  readonly kind: 'size' | 'database' | 'rebuild';
-  /** The name of the lost database. */
-  readonly database?: string;
-  /** A fall below a tenth, or a lost database. */
+  readonly kind: 'size' | 'database' | 'rows' | 'rebuild';
+  /** The name of the database that is gone, or that has lost rows. */
+  readonly database?: string | undefined;
+  readonly halving?: Halving;
+  /** A fall below a tenth, a lost database, or most rows of half of the tables. */
   readonly isSevere: boolean;
   /** The last Backup before the loss. */
   readonly last: ReadyBackup;
   /** The Backup that first showed the loss. A rebuild has none. */
   readonly first?: ReadyBackup;
-  /** The first Backup that had the size or the database again. */
+  /** The first Backup that had the size, the database or the rows again. */
   readonly recovery?: ReadyBackup | undefined;
   readonly isRegainedBy?: (later: ReadyBackup) => boolean;
   /** The Backups that may lack the data, newest first. */

@@ -14,7 +14,7 @@ import { applicationIn } from '#backups/api/reference.ts';
 import { compareRestorePoints } from '#backups/restore/restore-point.ts';
 import { isOfSameEngine } from '#backups/restore/same-engine.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
-import { BY_SIZE } from './comparisons.ts';
+import { COMPARISONS_ACROSS_RENAMES } from './comparisons.ts';
 import { comparedBackups, type DataLoss, type LossContext, lossesBy } from './data-losses.ts';
 
 /**
@@ -37,7 +37,7 @@ export function backupsBeforeRename(
 }
 
 /**
- * The Backups whose sizes are compared across renames, newest first. `comparedBackups` leaves out those that were taken
+ * The Backups that are compared across renames, newest first. `comparedBackups` leaves out those that were taken
  * to undo a restore, and those of another cluster that wrote to the bucket at the same time.
  */
 export function seriesAcrossRenames(
@@ -48,8 +48,7 @@ export function seriesAcrossRenames(
 }
 
 /**
- * Returns the losses of an earlier application's data that affect these Backups. Only sizes count, because a move to
- * another chart or operator often changes the names of the databases.
+ * Returns the losses of an earlier application's data that affect these Backups.
  * @param backups of one Plan and application, newest first
  */
 export function lossesAcrossRenames(
@@ -61,7 +60,8 @@ export function lossesAcrossRenames(
   if (newest === undefined || beforeRename.length === 0) return [];
   const own = new Set(backups);
   const renamedTo = applicationIn(newest.object);
-  const losses = lossesBy(BY_SIZE, seriesAcrossRenames(backups, beforeRename), context);
+  const series = seriesAcrossRenames(backups, beforeRename);
+  const losses = COMPARISONS_ACROSS_RENAMES.flatMap((comparison) => lossesBy(comparison, series, context));
   // `last` is the last Backup before the loss, and `affected` has the Backups that lack the data.
   const crossesRename = ({ last, affected }: DataLoss): boolean =>
     !own.has(last) && affected.some((one) => own.has(one));

@@ -23,6 +23,16 @@ export function parseTally(text: string): readonly [database: string, tally: Tal
   return [database, counts.flat().sort((a, b) => b - a)];
 }
 
+export function tallyText(database: string, tally: Tally): string {
+  const tables = Map.groupBy(tally.toReversed(), (rows) => rows);
+  return `${database}=${Array.from(tables, ([rows, { length }]) => `${rows}x${length}`).join(' ')}`;
+}
+
+/** The tally of several databases, as if they were one. */
+export function joinTallies(tallies: ReadonlyMap<string, Tally>): Tally {
+  return [...tallies.values()].flat().sort((a, b) => b - a);
+}
+
 const parsed = new WeakMap<RestorePoint, ReadonlyMap<string, Tally>>();
 
 /** The tallies of a Backup, by database. A large dump has none, and neither has a Backup of 0.10.0 or earlier. */

@@ -6,8 +6,8 @@
 import type { ReadyBackup } from '#backups/api/plan-backups.ts';
 import {
   type Acceptance,
-  BY_SIZE,
   COMPARISONS,
+  COMPARISONS_ACROSS_RENAMES,
   type Comparison,
   type Shortfall,
 } from '#backups/data-loss/comparisons.ts';
@@ -39,17 +39,23 @@ interface Neighbours {
   readonly earlier?: ReadyBackup | undefined;
 }
 
+function seriesOf(
+  comparisons: readonly Comparison[],
+  backups: readonly ReadyBackup[],
+): readonly ComparedSeries[] {
+  return comparisons.map((comparison) => ({ comparison, backups: backups.filter(comparison.appliesTo) }));
+}
+
 function historyOf(
   backups: readonly ReadyBackup[],
   losses: readonly DataLoss[],
   acrossRenames: readonly ReadyBackup[],
 ): History {
   const remaining = [...comparedBackups(backups)];
-  const series = COMPARISONS.map((comparison) => ({
-    comparison,
-    backups: remaining.filter(comparison.appliesTo),
-  }));
-  series.push({ comparison: BY_SIZE, backups: acrossRenames.filter(BY_SIZE.appliesTo) });
+  const series = [
+    ...seriesOf(COMPARISONS, remaining),
+    ...seriesOf(COMPARISONS_ACROSS_RENAMES, acrossRenames),
+  ];
   const lossesByRecovery = Map.groupBy(losses, ({ recovery }) => recovery);
   return { remaining, series, lossesByRecovery, deleted: new Set() };
 }
@@ -129,7 +135,7 @@ function recordDeletion(backup: ReadyBackup, history: History): void {
  * Returns the candidates that can be deleted. A tick deletes only the first few, so the order is safe after each step.
  * @param candidates the Backups that have no other reason to stay, newest first
  * @param backups all Backups of one Plan and application, newest first
- * @param acrossRenames a further series whose sizes are compared, newest first
+ * @param acrossRenames a further series that is compared, newest first
  */
 export function safeDeletions(
   candidates: readonly ReadyBackup[],

@@ -6,6 +6,7 @@ import { planSettings } from '#backups/api/plan-settings.ts';
 import { type DataLoss, dataLosses, hasLapsed } from '#backups/data-loss/data-losses.ts';
 import { backupsBeforeRename, lossesAcrossRenames } from '#backups/data-loss/earlier-applications.ts';
 import { isUnderATenth } from '#backups/data-loss/sizes.ts';
+import { halvingText } from '#backups/data-loss/tallies.ts';
 import { mayBeHalfRestored, type PastRestore, pastRestores } from '#backups/restore/past-restores.ts';
 import { isUndoBackup } from '#backups/restore/undo-backup.ts';
 import { lossText } from '#backups/storage/artifact-state.ts';
@@ -68,9 +69,10 @@ function contextOf(
   };
 }
 
-function lossObjection(backup: ReadyBackup, { kind, last, database }: DataLoss): string {
+function lossObjection(backup: ReadyBackup, { kind, last, database, halving }: DataLoss): string {
   if (kind === 'rebuild') return 'was taken after a rebuild and before any restore';
   if (kind === 'database') return `lacks the database ${database}`;
+  if (halving) return `was taken after ${halvingText(halving, database)}`;
   return `is less than ${isUnderATenth(backup, last) ? 'a tenth' : 'half'} as large as ${last.key.name}`;
 }
 

@@ -85,7 +85,8 @@ export const DIAGNOSTIC_HELP = {
   RetentionBlocked: 'The data of an expired Backup could not be deleted, so the Backup remains.',
   BackupLostDatabase: 'Later Backups lack a database, so retention keeps this one.',
   BackupNotRestored: 'No Backup from before a rebuild has been restored, so the later ones may be empty.',
-  BackupShrank: 'Later Backups are less than half as large, so retention keeps this one.',
+  BackupShrank:
+    'Later Backups are less than half as large, or many tables have lost rows, so retention keeps this one.',
   BackupWarning: 'The pod of a backup or restore succeeded with a warning.',
   PlanGone: 'The Plan of a Backup no longer exists or is being renamed, so no retention applies to it.',
   NothingToStart: 'The schedule has no targets to run.',

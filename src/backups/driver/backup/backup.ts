@@ -30,6 +30,7 @@ interface NewBackupInput {
   readonly report: BackupReport;
   /** The annotations about the artifact's writer and directory. */
   readonly surveyed: Readonly<Record<string, string>>;
+  readonly floors: readonly string[] | undefined;
   /** Whether the Backup gets the label by which ticks find it in a long list. */
   readonly isActive: boolean;
 }
@@ -67,6 +68,7 @@ export function createBackupSteps({
   job,
   report,
   surveyed,
+  floors,
   isActive,
 }: NewBackupInput): readonly OrderStep[] {
   const { name, namespace, uid = '', now } = order;
@@ -74,7 +76,17 @@ export function createBackupSteps({
   const takenAt = completedAt ?? now;
   const annotations = { ...surveyed, [OWNER_UID_ANNOTATION]: uid };
   const labels = isActive ? { [ACTIVE_LABEL]: 'true' } : {};
-  const backup = newBackup({ ...spec, ...pinned, ...report, name, namespace, takenAt, annotations, labels });
+  const backup = newBackup({
+    ...spec,
+    ...pinned,
+    ...report,
+    name,
+    namespace,
+    takenAt,
+    floors,
+    annotations,
+    labels,
+  });
   const key = keyOf(backup);
   const fields = asObject(backup.status);
   const since = completedAt ?? startedAt(order) ?? now;

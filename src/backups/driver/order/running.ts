@@ -3,6 +3,7 @@ import { JOB_REJECTED, readyReasonOf } from '#backups/api/ready-reasons.ts';
 import { BACKUP } from '#backups/api/resources.ts';
 import { createBackupSteps, planTakenBackup, stateOfBackup } from '#backups/driver/backup/backup.ts';
 import { foundNoDatabase, planEmptyTarget } from '#backups/driver/backup/empty-target.ts';
+import { nextFloors } from '#backups/driver/backup/next-floors.ts';
 import { surveyAnnotations } from '#backups/driver/backup/survey.ts';
 import { currentCause, failureCause, releaseFailedClaimSteps } from '#backups/driver/job/job-cause.ts';
 import { isTerminating, jobEnd, type PinnedStrategy } from '#backups/driver/job/job-state.ts';
@@ -228,6 +229,7 @@ function completeBackup(running: RunningOrder, spec: BackupJobSpec, input: Order
         job,
         report,
         surveyed,
+        floors: nextFloors(order.object, input.referents, order.now),
         isActive: usesActiveLabel(input),
       });
       return succeeded(running, { steps, message, warnings: report.warnings, backup: name });

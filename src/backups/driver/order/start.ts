@@ -12,6 +12,7 @@ import { type Application, referenceText, type TypedReference } from '#backups/a
 import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#backups/api/resources.ts';
 import { statedVersionProblem } from '#backups/database/server.ts';
 import { planTakenBackup, stateOfBackup } from '#backups/driver/backup/backup.ts';
+import { nextFloors } from '#backups/driver/backup/next-floors.ts';
 import { floorForBackup, floorForDownload } from '#backups/driver/job/claim-floor.ts';
 import { buildJob } from '#backups/driver/job/job.ts';
 import { isTerminating, type JobState } from '#backups/driver/job/job-state.ts';
@@ -194,12 +195,13 @@ function previousBackup({ object, namespace, now }: Order, referents: Referents)
   return readyBackups(backups, referents, now).find((one) => !isUndoBackup(one))?.object;
 }
 
-function backupOrigin({ object, namespace }: Order, { referents, settings }: DriverInput): BackupOrigin {
+function backupOrigin({ object, namespace, now }: Order, { referents, settings }: DriverInput): BackupOrigin {
   const plan = referents.find(PLAN, namespace, planNameOf(object) ?? '');
   return {
     writer: writerIdOf(objectsIfRead(referents.inNamespace(JOB_BACKUP_STRATEGY, ''))),
     writerName: settings.clusterName,
     planUID: plan.state === 'found' ? plan.object.metadata.uid : undefined,
+    floors: nextFloors(object, referents, now),
   };
 }
 

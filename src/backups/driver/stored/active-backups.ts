@@ -13,6 +13,8 @@ import {
   readyBackups,
 } from '#backups/api/plan-backups.ts';
 import { BACKUP } from '#backups/api/resources.ts';
+import { FLOOR_SECONDS } from '#backups/data-loss/floors.ts';
+import { recordedRestores } from '#backups/restore/past-restores.ts';
 import { restorePointOf } from '#backups/restore/restore-point.ts';
 import { withoutUndo } from '#backups/restore/undo-backup.ts';
 import { verificationOf } from '#backups/restore-test/verification.ts';
@@ -57,7 +59,7 @@ export function backupsForTests(plan: KubeObject, { referents, now }: DriverInpu
   return withoutUndo(readyBackups(own, referents, now));
 }
 
-/** The newest Backup of a Plan, and the one with its latest test. */
+/** The newest Backup of a Plan, the one with its latest test, and those whose restores reset the floors. */
 function latestBackups({ plan, ready, backups }: BackupGroup, input: DriverInput): readonly KubeObject[] {
   if (plan === undefined) return [];
   const active = backups.filter(isActive);
@@ -68,7 +70,10 @@ function latestBackups({ plan, ready, backups }: BackupGroup, input: DriverInput
   );
   // A Backup that was taken after this tick began is not Ready for it yet.
   const future = active.filter((one) => (restorePointOf(one).takenAt ?? 0) > input.now);
-  return [...future, ...[candidates[0], tested].flatMap((one) => one?.object ?? [])];
+  const restored = backups.filter((one) =>
+    recordedRestores(one).some(({ startedAt }) => input.now - startedAt < FLOOR_SECONDS),
+  );
+  return [...future, ...restored, ...[candidates[0], tested].flatMap((one) => one?.object ?? [])];
 }
 
 /**

@@ -38,6 +38,8 @@ export interface BackupOrigin {
   readonly writer?: string | undefined;
   readonly writerName?: string | undefined;
   readonly planUID?: string | undefined;
+  /** The record has them, so that an import brings them back. */
+  readonly floors?: readonly string[] | undefined;
 }
 
 export interface ContextSource extends TargetSource {

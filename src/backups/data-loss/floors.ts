@@ -1,0 +1,120 @@
+/**
+ * A queue's tables fill and drain, so a database is compared with its floor: the least that it held in the eight days up
+ * to the previous Backup. Retention deletes those Backups, so each Backup stores the low points that make up its floors,
+ * and the next one inherits them.
+ */
+
+import * as z from 'zod/mini';
+import { FLOORS_ANNOTATION } from '#backups/api/annotations.ts';
+import type { ReadyBackup } from '#backups/api/plan-backups.ts';
+import type { PastRestore } from '#backups/restore/past-restores.ts';
+import { lacksDatabase } from '#backups/storage/contents.ts';
+import { memoized } from '#core/object/memoized.ts';
+import { parseJson } from '#core/object/parse-json.ts';
+import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts';
+import { DAY } from '#core/time/units.ts';
+import { parseTally, type Tally, talliesOf, tallyText } from './tallies.ts';
+
+/** One day more than a week, so that a weekly clean-up is always within it. */
+export const FLOOR_SECONDS = 8 * DAY;
+
+/** Texts such as `2027-03-01T03:00:20Z shop=3x5 40x1`. */
+export const StoredFloors = z.array(z.string());
+
+interface LowPoint {
+  readonly at: Instant;
+  readonly database: string;
+  readonly tally: Tally;
+}
+
+function parseLowPoint(text: string): LowPoint | undefined {
+  const space = text.indexOf(' ');
+  const at = parseInstant(text.slice(0, space));
+  const [database, tally] = parseTally(text.slice(space + 1)) ?? [];
+  return at !== undefined && database !== undefined && tally ? { at, database, tally } : undefined;
+}
+
+const parsed = new WeakMap<ReadyBackup, readonly LowPoint[]>();
+
+function storedLowPoints(backup: ReadyBackup): readonly LowPoint[] {
+  return memoized(parsed, backup, () => {
+    const text = backup.object.metadata.annotations?.[FLOORS_ANNOTATION];
+    const texts = text === undefined ? [] : (StoredFloors.safeParse(parseJson(text)).data ?? []);
+    return texts.flatMap((one) => parseLowPoint(one) ?? []);
+  });
+}
+
+function ownLowPoints(backup: ReadyBackup): readonly LowPoint[] {
+  return Array.from(talliesOf(backup), ([database, tally]) => ({ at: backup.takenAt, database, tally }));
+}
+
+function lowPointsUpTo(backup: ReadyBackup): readonly LowPoint[] {
+  const recent = storedLowPoints(backup).filter(({ at }) => backup.takenAt - at <= FLOOR_SECONDS);
+  return [...recent, ...ownLowPoints(backup)];
+}
+
+/** The minimum at each position. */
+function lowerOf(a: Tally, b: Tally): Tally {
+  return a.slice(0, b.length).map((rows, index) => Math.min(rows, b[index] ?? 0));
+}
+
+/**
+ * The floor of each database that the earlier Backup has a tally of. The later one has stored no low points if it was
+ * taken before the earlier one was imported.
+ */
+export function floorsBetween(earlier: ReadyBackup, later: ReadyBackup): ReadonlyMap<string, Tally> {
+  const floors = new Map(talliesOf(earlier));
+  const stored = storedLowPoints(later);
+  for (const { database, tally } of stored.length > 0 ? stored : lowPointsUpTo(earlier)) {
+    const floor = floors.get(database);
+    if (floor !== undefined) floors.set(database, lowerOf(floor, tally));
+  }
+  return floors;
+}
+
+/**
+ * Leaves out each low point that is no lower than the later ones, and joins those of one day under the earliest time.
+ * A database thus has at most nine, however often it is backed up.
+ * @param points of one database
+ */
+function compacted(points: readonly LowPoint[]): readonly LowPoint[] {
+  const kept: LowPoint[] = [];
+  for (const point of points.toSorted((a, b) => b.at - a.at)) {
+    const next = kept[0];
+    const tally = lowerOf(point.tally, next?.tally ?? point.tally);
+    if (next?.tally.every((rows, index) => rows === tally[index])) continue;
+    const isSameDay = next !== undefined && Math.floor(next.at / DAY) === Math.floor(point.at / DAY);
+    kept.splice(0, isSameDay ? 1 : 0, { ...point, tally });
+  }
+  return kept;
+}
+
+/**
+ * Returns the low points that the next Backup stores. Those from before a restore are dropped, because the empty Backups
+ * of a repaired loss would hide the next loss. The first Backup after a restore may have as little as the restored one.
+ * @param restores the successful ones
+ * @param backups those that may have been restored
+ */
+export function floorsAfter(
+  previous: ReadyBackup,
+  restores: readonly PastRestore[],
+  backups: readonly ReadyBackup[],
+): readonly string[] {
+  const covers = ({ database }: PastRestore, point: LowPoint): boolean =>
+    database === undefined || database === point.database;
+  const isOutdated = (point: LowPoint): boolean =>
+    lacksDatabase(point.database, previous.contents) ||
+    restores.some(
+      (one) => covers(one, point) && point.at < one.startedAt && one.startedAt <= previous.takenAt,
+    );
+  const restored = restores
+    .filter(({ startedAt }) => startedAt > previous.takenAt)
+    .flatMap((restore) => {
+      const source = backups.find(({ key }) => key.name === restore.backup);
+      return source ? lowPointsUpTo(source).filter((point) => covers(restore, point)) : [];
+    });
+  const points = [...lowPointsUpTo(previous).filter((point) => !isOutdated(point)), ...restored];
+  return [...Map.groupBy(points, ({ database }) => database).values()]
+    .flatMap(compacted)
+    .map(({ at, database, tally }) => `${formatInstant(at)} ${tallyText(database, tally)}`);
+}
