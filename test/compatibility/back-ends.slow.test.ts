@@ -6,7 +6,7 @@ import { MISSING } from '#test/cluster/backups/services.ts';
 import { withRepetitions } from '#test/support/test-length.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { BACK_END_PROGRAMS } from '#test/system/strategies/storage-servers.ts';
-import { type BackEndRecording, startBackEnds } from './back-ends.ts';
+import { type BackEndRecording, remoteOf, startBackEnds } from './back-ends.ts';
 import { unpacked } from './interfaces.ts';
 import { openStoredBackups } from './stored-backups.ts';
 import { testedReleases } from './tested-releases.ts';
@@ -23,13 +23,13 @@ async function define(release: string): Promise<void> {
   const servers = await startBackEnds(resources);
   afterAll(servers.stop);
 
-  test.each(withRepetitions(recordings.slice(0, 1), recordings.slice(1)))(
+  test.each(withRepetitions(recordings.slice(-1), recordings.slice(0, -1)))(
     "its Backup of $className in $bucket is tested and restored in the server's version, and expires",
     async ({ className, bucket, backups }) => {
       const secrets = servers.secretsOf(className);
       const site = await openStoredBackups(backups, await resources.directory(), { secrets });
       const images = () => containersOf(site.last.job).map(({ image }) => image);
-      await servers.rclone('copy', site.storage, `:${bucket}`);
+      await servers.rclone('copy', site.storage, remoteOf(bucket));
       await servers.write('changed');
 
       expect(await site.verify()).toMatchObject({ ok: true });
@@ -39,7 +39,7 @@ async function define(release: string): Promise<void> {
       expect(await servers.read(className)).toBe('thé');
 
       const { name } = site.newest().key;
-      const files = () => servers.rclone('lsf', `:${bucket}/shop`);
+      const files = () => servers.rclone('lsf', `${remoteOf(bucket)}/shop`);
       expect(await files()).toContain(name);
       // A restored Backup stays for a week.
       site.now += 7 * 86_400;

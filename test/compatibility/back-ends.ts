@@ -1,4 +1,4 @@
-/** Backups of the classes that follow the server's version, on back ends other than S3. */
+/** Backups of the classes that follow the server's version, on back ends other than S3, and in a named store. */
 import assert from 'node:assert/strict';
 import { startServices } from '#test/cluster/backups/services.ts';
 import { type Setup, statefulSet } from '#test/system/strategies/contract/site.ts';
@@ -19,7 +19,11 @@ const SITES = [
   { className: 'postgres', image: 'postgres:15.8', bucket: 'azureblob:backups/production' },
   { className: 'redis', image: 'redis:7.0.15', bucket: 'sftp:backups' },
   { className: 'valkey', image: 'valkey/valkey:8.1', bucket: 'azureblob:backups/cache' },
+  { className: 'postgres', image: 'postgres:15.8', bucket: 'azureblob-offsite:backups/second' },
 ];
+
+/** rclone's name for a bucket. It has the type of a named store, without the name. */
+export const remoteOf = (bucket: string): string => `:${bucket.replace(/-\w+:/, ':')}`;
 
 /** Starts PostgreSQL, Redis, Azurite and OpenSSH. */
 export async function startBackEnds(resources: Awaited<ReturnType<typeof openResources>>) {
@@ -46,6 +50,7 @@ export async function startBackEnds(resources: Awaited<ReturnType<typeof openRes
       'db-backup': services.secrets[className === 'postgres' ? 'orders-backup' : 'sessions-backup'],
       'backup-azureblob': azure,
       'backup-sftp': sshd.secret,
+      'backup-azureblob-offsite': azure,
       'backup-encryption': { PASSPHRASE: 'correct horse' },
     }),
     /** Stores the word in both databases. The released Backups have "thé". */
@@ -72,7 +77,7 @@ export async function recordBackEnds(root: string): Promise<BackEndRecording[]> 
     const site = await ChartSite.open({ ...setup, secrets }, await resources.directory());
     const taken = await site.take();
     assert(taken.ok, `${taken.message}`);
-    await servers.rclone('copy', `:${bucket}`, site.storage);
+    await servers.rclone('copy', remoteOf(bucket), site.storage);
     recordings.push({ className, bucket, backups: { ...storedBackupsOf(site), setup } });
   }
   return recordings;

@@ -95,7 +95,7 @@ describe.each(releasesSince('0.2.0'))('%s', (release) => {
 });
 
 test("a copy of the newest release's PostgreSQL strategy gives Jobs for a backup and a restore", () => {
-  const text = unpacked(`${NEWEST}/strategies`)['postgres-s3.yaml'];
+  const text = unpacked('interfaces/strategies')['postgres-s3.yaml'];
   const copy = objectsOf(text).find(({ kind }) => kind === 'JobBackupStrategy');
   const plan = planOrder({ objects: [backupJob(), backupClass(), strategy(copy.spec)] });
   expect(variablesOf(createdObject(plan, 'Job')).URI).toMatch(/^s3:\/\/silver\/shop\/.+\.pgdump$/);

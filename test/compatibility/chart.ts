@@ -1,28 +1,25 @@
-import { existsSync, globSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { parse, parseAllDocuments } from 'yaml';
-import { type Facts, RELEASED, RELEASES, valueFacts } from './interfaces.ts';
+import { type Facts, INTERFACES, valueFacts } from './interfaces.ts';
 
 const GIVEN =
   /= \S*given\S*$|^\.(kind|config|job\.activeDeadlineSeconds)\b|\.(suspend|completions|imagePullPolicy|cpu|memory) =|DeadlineSeconds = \d+$|\/aggregate-to-\w+ =|= (minutehand-heartbeat|MINUTEHAND_PING_URL)$|^\.data\.trial =|^\.spec\.schedule = 0 8 \* \* 1$/;
 const OF_TRIAL = /given|\.(trial|suspend|lease) =/;
 
 /**
- * The objects that the chart renders, and the places that the values reach. Each values file of a release is applied
- * on top of values.yaml of the earlier releases. Its trial.yaml is applied alone.
+ * The objects that the chart renders, and the places that the recorded values reach. Each further values file is
+ * applied on top of values.yaml. trial.yaml is applied alone.
  */
-export async function chartFacts(root: string, release: string): Promise<Facts> {
-  const earlier = RELEASES.slice(1, RELEASES.indexOf(release)).map((one) =>
-    join(RELEASED, one, 'values.yaml'),
-  );
+export async function chartFacts(root: string): Promise<Facts> {
   const facts: Facts = {};
-  for (const file of globSync(join(RELEASED, release, 'values*.yaml')).sort())
-    for (const [object, found] of Object.entries(await renderedFacts(root, [...earlier, file].join(','))))
+  for (const file of globSync(join(INTERFACES, 'values*.yaml')).sort()) {
+    const rendered = await renderedFacts(root, `${join(INTERFACES, 'values.yaml')},${file}`);
+    for (const [object, found] of Object.entries(rendered))
       facts[object] = [...new Set([...(facts[object] ?? []), ...found])];
-  const trial = join(RELEASED, release, 'trial.yaml');
-  if (!existsSync(trial)) return facts;
-  for (const [object, found] of Object.entries(await renderedFacts(root, trial)))
+  }
+  for (const [object, found] of Object.entries(await renderedFacts(root, join(INTERFACES, 'trial.yaml'))))
     facts[`${object} in a trial`] = found.filter((fact) => OF_TRIAL.test(fact));
   return facts;
 }

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
 import { JOBS, mentionsAfterUpgrade } from './chat-alerts.ts';
-import { releasesSince, unpacked } from './interfaces.ts';
+import { releasesWith, unpacked } from './interfaces.ts';
 
 /** The hourly jobs whose last run before the upgrade has failed. */
 const FAILED = ['failed-once', 'failed-thrice', 'failed-again'];
 
-describe.each(releasesSince('0.9.0'))("a chat's open alerts of %s", (release) => {
+describe.each(releasesWith('chat-alerts'))("a chat's open alerts of %s", (release) => {
   const objects: KubeObject[] = unpacked(`${release}/chat-alerts`);
 
   test.each([

@@ -76,6 +76,10 @@ export async function mentionsAfterUpgrade(
 /** Returns the objects that the release has left. */
 export async function recordChatAlerts(simulate: typeof simulatedCluster): Promise<readonly KubeObject[]> {
   const jobs = JOBS.map((name) => nativeCronJob(name, name === 'nightly' ? '0 0 * * *' : '0 * * * *'));
+  // By default, one failure of an hourly job waits for the next run.
+  jobs.find(({ metadata }) => metadata.name === 'failed-once').metadata.annotations[
+    'minutehand.dev/alert-after'
+  ] = '35m';
   const fails: Fails = (job, hour) => FAILURES[job].includes(hour);
   const { cluster } = await runTicks(simulate, jobs, every(TICK, START, (UPGRADE - START) / TICK + 1), fails);
   const objects = cluster.store.objects().filter(({ kind }) => kind !== 'Event');

@@ -69,7 +69,7 @@ function defineRelease(release: string) {
 
   const storages = withRepetitions([], release === NEWEST ? ['s3', 'volume'] : []);
   test.each(storages)('a copy of its %s strategies backs up, tests and restores', async (storage) => {
-    const objects = Object.values<string>(unpacked(`${release}/strategies`)).flatMap(objectsOf);
+    const objects = Object.values<string>(unpacked('interfaces/strategies')).flatMap(objectsOf);
     const copies = objects.filter(({ kind }) => kind === 'BackupClass');
     if (storage === 'volume')
       for (const { strategyRef, parameters } of copies.flatMap(({ spec }) => spec.strategies)) {

@@ -5,64 +5,50 @@ import { diffFacts } from './diffs.ts';
 import { historyFacts } from './history.ts';
 import {
   FIXTURES,
+  fixtureFacts,
   helpFacts,
   jsonFacts,
   missingFacts,
   nameFacts,
-  RELEASES,
   type Run,
   released,
+  releasedFixture,
   releasesWith,
   storedFacts,
+  unpacked,
 } from './interfaces.ts';
 import { continueFrom } from './notifications.ts';
 import { describeRecordings, run } from './recordings.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 
-test.each(RELEASES.map((one) => `${one}/commands`))(
-  '%s: keeps commands, flags and exit codes',
-  async (name) => {
-    expect(missingFacts(released(name), await helpFacts(run, ROOT))).toEqual([]);
-  },
-);
+test('keeps commands, flags and exit codes', async () => {
+  expect(missingFacts(released('interfaces/commands'), await helpFacts(run, ROOT))).toEqual([]);
+});
 
-const CORRECTED_DEFAULTS = [
-  // This version of SQLite can corrupt a database during a restore, so the class has a later one.
-  'classes.sqlite.image = docker.io/keinos/sqlite3:3.50.4',
-  // The class has the same tag, with a digest.
-  'classes.sqlite.image = docker.io/keinos/sqlite3:3.53.4',
-  // These classes still run the same images, except for a newer server.
-  'classes.mariadb.image = docker.io/library/mariadb:11.4',
-  'classes.mysql.image = docker.io/library/mysql:8.4',
-  // Later versions have security fixes.
-  'storageImage = docker.io/rclone/rclone:1.73',
-].map((fact) => `chart defaults: .backups.${fact}`);
+test('keeps the names and defaults in published files', () => {
+  expect(missingFacts(released('interfaces/names'), nameFacts(ROOT))).toEqual([]);
+});
 
-test.each(RELEASES.map((one) => `${one}/names`))(
-  '%s: keeps the names and defaults in published files',
-  (name) => {
-    const missing = missingFacts(released(name), nameFacts(ROOT));
-    expect(missing.filter((fact) => !CORRECTED_DEFAULTS.includes(fact))).toEqual([]);
-  },
-);
+test.each(Object.keys(FIXTURES))('%s keeps JSON output, log fields and pushed metrics', async (name) => {
+  const fixture = releasedFixture(releasesWith(name).at(-1), name);
+  expect(missingFacts(unpacked(`interfaces/${name}-output`), await fixtureFacts(run, name, fixture))).toEqual(
+    [],
+  );
+});
 
-describeRecordings(RELEASES.slice(-1));
+describeRecordings((releases) => releases.slice(-1));
 
 test.each(Object.keys(FIXTURES))('%s of 0.1.0: reads the state directory and capture', async (name) => {
   const fixture = released(name);
   expect(missingFacts(fixture.stored, await storedFacts(run, fixture))).toEqual([]);
 });
 
-const WITH_CHANGES = RELEASES.filter((one) => released(`${one}/changes`));
-
-test.each(WITH_CHANGES)('diff keeps its JSON and guards on the changes of %s', async (release) => {
-  expect(missingFacts(released(`${release}/diffs`), await diffFacts(run, release))).toEqual([]);
+test('diff keeps its JSON and guards', async () => {
+  expect(missingFacts(released('interfaces/diffs'), await diffFacts(run))).toEqual([]);
 });
 
-const WITH_NEW_LEASE = RELEASES.filter((one) => released(`${one}/notifications`));
-
-describe.each(WITH_NEW_LEASE)('the notification Lease of %s', (release) => {
+describe.each(releasesWith('notifications'))('the notification Lease of %s', (release) => {
   const { lease, ticks, payloads } = released(`${release}/notifications`);
 
   test('is read whole, and later ticks send what the release sends', async () => {
@@ -117,7 +103,7 @@ describe('the comparison', () => {
       const result = await run(line, cwd);
       return { ...result, stdout: result.stdout.replaceAll('--plan-max-age', '--max-age') };
     };
-    expect(missingFacts(released('commands'), await helpFacts(renamed, ROOT))).toEqual([
+    expect(missingFacts(released('interfaces/commands'), await helpFacts(renamed, ROOT))).toEqual([
       'reconcile: --plan-max-age',
     ]);
   });

@@ -1,4 +1,4 @@
-/** The JSON of `diff` on a release's changes.yaml, which covers fields and guards that no example shows. */
+/** The JSON of `diff` on the recorded changes.yaml, which covers fields and guards that no example shows. */
 import { type Facts, inDirectory, jsonFacts, type Run, released, valueFacts } from './interfaces.ts';
 
 interface Change {
@@ -10,9 +10,9 @@ interface Change {
 
 const LINE = 'diff --base base -f head --fail-on recommended --now 2026-11-30T12:00:00Z -o json';
 
-export async function diffFacts(run: Run, release: string): Promise<Facts> {
+export async function diffFacts(run: Run): Promise<Facts> {
   const facts: Facts = {};
-  for (const [name, { base, replace }] of Object.entries<Change>(released(`${release}/changes`))) {
+  for (const [name, { base, replace }] of Object.entries<Change>(released('interfaces/changes'))) {
     const files = { 'base/all.yaml': base, 'head/all.yaml': base.replaceAll(...replace) };
     const { code, stdout } = await inDirectory(files, (cwd) => run(LINE, cwd));
     const json = JSON.parse(stdout);

@@ -386,7 +386,7 @@ function linesFor(command: string, flag: string, help: readonly string[]): strin
 }
 
 /** Keeps the exit code, a few facts that the flag adds, and a few that it removes, which start with `not`. */
-export async function recordFlags(run: Run, commands: Facts, earlier: Facts): Promise<Facts> {
+export async function recordFlags(run: Run, commands: Facts): Promise<Facts> {
   const results: Facts = {};
   const recorded: Facts = {};
   const only = (facts: string[], others: string[]) =>
@@ -399,7 +399,7 @@ export async function recordFlags(run: Run, commands: Facts, earlier: Facts): Pr
   for (const [command, help] of offline)
     for (const flag of help.filter((fact) => /^--(?!help)[\w-]+$/.test(fact))) {
       const [plain = '', ...lines] = linesFor(command, flag, help);
-      for (const line of lines.filter((one) => earlier[one] === undefined)) {
+      for (const line of lines) {
         results[plain] ??= await lineFacts(run, plain);
         const facts = await lineFacts(run, line);
         const removed = only(results[plain], facts).map((fact) => `not ${fact}`);

@@ -38,7 +38,7 @@ export const FIXTURES: Readonly<Record<string, readonly string[]>> = {
   'indexed-job': ['explain job/shards', 'simulate job/shards --for 10m'],
 };
 
-/** The directory of each release, oldest first. A later release holds only the facts and files that differ. */
+/** The directory of each release, oldest first. It holds what the release has stored, unless an earlier one stored the same. */
 export const RELEASES = [
   '.',
   '0.2.0',
@@ -50,8 +50,12 @@ export const RELEASES = [
   '0.7.0',
   '0.8.0',
   '0.9.0',
+  '0.10.0',
 ];
 export const RELEASED = join(import.meta.dirname, 'released');
+
+/** The interfaces of the newest release. Recording the next release replaces them. */
+export const INTERFACES = join(RELEASED, 'interfaces');
 
 export const NEWEST = RELEASES[RELEASES.length - 1];
 
@@ -69,7 +73,9 @@ export function unpacked(name: string) {
 
 /** The releases that have this recording. One that has stored the same as another release has none. */
 export const releasesWith = (name: string): string[] =>
-  RELEASES.filter((one) => existsSync(join(RELEASED, one, `${name}.yaml`)));
+  RELEASES.filter((one) =>
+    ['yaml', 'json.br'].some((type) => existsSync(join(RELEASED, one, `${name}.${type}`))),
+  );
 
 /** Reads a fixture, with the files that it shares with the recording before it. */
 export function releasedFixture(release: string, name: string) {

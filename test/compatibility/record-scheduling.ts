@@ -1,4 +1,4 @@
-/** Lets a release leave a `next-slot` record, a busy group, an unfinished backfill and held followers, and then continue from each. */
+/** Lets a release leave its records, a busy group, unfinished backfills, held followers and a gap, and then continue from each. */
 import assert from 'node:assert/strict';
 import { type MemberSketch, memberObjects } from '#test/support/group-members.ts';
 import type { Run } from './interfaces.ts';
@@ -28,12 +28,22 @@ const ROLLUP: MemberSketch = { name: 'rollup', cron: '0 * * * *', group: '', las
 const BACKFILL = 'backfill cronjob/rollup -n shop --from 2027-03-02T01:00:00Z --to 2027-03-02T04:00:00Z';
 
 function withFollower(predecessor: Partial<MemberSketch>): MemberSketch[] {
-  const after = first.plan ? 'plan/orders' : 'orders';
+  const after = predecessor.plan ? 'plan/orders' : 'orders';
   return [
     { name: 'orders', cron: '0 3 * * *', group: '', ...predecessor },
     { name: 'cleanup', cron: '10 3 * * *', group: '', annotations: { after } },
   ];
 }
+
+const EXPIRING = {
+  jobTemplate: {
+    spec: {
+      ttlSecondsAfterFinished: 0,
+      template: { spec: { restartPolicy: 'Never', containers: [{ name: 'main', image: 'app:1' }] } },
+    },
+  },
+};
+const LOCKING_TICK = `${TICK} --lease shop/minutehand`;
 
 const RUN_FIRST = 'run cronjob/orders -n shop -o json';
 const EXPLAIN_FOLLOWER = 'explain cronjob/cleanup -n shop -o json';
@@ -138,6 +148,23 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
       '03 03:15 finish',
       `03 03:20 ${TICK}`,
     ],
+  },
+  "a follower whose predecessor's successful Job is gone": {
+    schedules: withFollower({ spec: EXPIRING }),
+    before: [`02 03:00 ${TICK}`, '02 03:05 finish', `02 03:06 ${TICK}`, '02 03:07 expire'],
+    // Only the follower's record still shows the success.
+    replace: ['"lastSuccessfulTime"', '"removedField"'],
+    after: [`02 03:08 ${EXPLAIN_FOLLOWER}`, `02 03:10 ${TICK}`, `02 03:11 ${TICK}`],
+  },
+  'a backfill that has started a due slot while ticks were down': {
+    schedules: [{ ...ROLLUP, spec: EXPIRING }],
+    before: ['02 13:10 backfill cronjob/rollup -n shop --from 2027-03-02T13:00:00Z', '02 13:15 finish'],
+    after: [`02 13:20 ${TICK}`, `02 13:21 ${TICK}`, '02 13:22 expire', `02 13:23 ${TICK}`],
+  },
+  'a night without ticks': {
+    schedules: [ROLLUP],
+    before: [`02 12:30 ${LOCKING_TICK}`, `03 06:30 ${LOCKING_TICK}`, '03 06:31 finish'],
+    after: [`03 06:32 ${LOCKING_TICK}`, `03 12:30 ${LOCKING_TICK}`],
   },
   'a business day that a holiday has moved': {
     schedules: withCalendar({ cron: '0 15 B#3 * *', except: '2027-03-03' }),

@@ -1,14 +1,13 @@
 /**
- * Records the last release in RELEASES: `node test/compatibility/record.ts BUILT_CHECKOUT`.
- * Write values.yaml yourself, and changes.yaml if `diff` has new fields or guards. Put the result of
- * `helm package` into test/fixtures/released-charts.
- * Never record to make the test pass.
+ * Records the last release in RELEASES: `node test/compatibility/record.ts BUILT_CHECKOUT`. It adds what the release
+ * stores, and replaces the interfaces. First add the release's new values to interfaces/values.yaml, and a change to
+ * interfaces/changes.yaml if `diff` has new fields or guards. Replace the chart in test/fixtures/released-charts with
+ * the result of `helm package`. Never record to make a test pass.
  */
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { join, relative, resolve } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { brotliCompressSync } from 'node:zlib';
 import { stringify } from 'yaml';
 import { PATH } from '#test/cluster/backups/services.ts';
@@ -18,24 +17,27 @@ import { chartFacts } from './chart.ts';
 import { recordChatAlerts } from './chat-alerts.ts';
 import { diffFacts } from './diffs.ts';
 import { manifestsIn, recordExamples } from './examples.ts';
+import { recordExport } from './export.ts';
 import { commandFacts, recordFlags } from './flags.ts';
 import { recordHistory } from './history.ts';
 import {
-  type Facts,
   FIXTURES,
   type Files,
   fixtureFacts,
   helpFacts,
   INPUT,
+  INTERFACES,
   inDirectory,
+  NEWEST,
   nameFacts,
   RELEASED,
-  RELEASES,
   type Run,
   readAll,
   released,
   releasedFixture,
+  releasesWith,
   storedFacts,
+  unpacked,
 } from './interfaces.ts';
 import { recordNotifications } from './notifications.ts';
 import { recordProgram } from './program.ts';
@@ -83,28 +85,31 @@ const run: Run = (line, cwd) => {
   return runMinutehand(argv, { cwd, env: { PATH, HOME: cwd } });
 };
 
-const [previous = '', release = ''] = RELEASES.slice(-2);
-const directory = join(RELEASED, release);
-const earlier = (name: string) => RELEASES.slice(0, -1).flatMap((one) => released(`${one}/${name}`) ?? []);
+const directory = join(RELEASED, NEWEST);
 mkdirSync(directory, { recursive: true });
 
-function added(facts: Facts, known: Facts[]): Facts {
-  return Object.fromEntries(
-    Object.entries(facts)
-      .map(
-        ([topic, all]) =>
-          [topic, all.filter((fact) => !known.some((one) => one[topic]?.includes(fact)))] as const,
-      )
-      .filter(([, rest]) => rest.length > 0),
-  );
+const earlierWith = (name: string): string[] => releasesWith(name).filter((one) => one !== NEWEST);
+
+/** A recording that equals an earlier one apart from the version would test nothing new. */
+function isRepeated(value: unknown, release: string, earlier: unknown): boolean {
+  const text = (one: unknown, version: string) => JSON.stringify(one).replaceAll(version, 'VERSION');
+  return text(value, NEWEST) === text(earlier, release);
 }
 
-function save(name: string, value: unknown): void {
-  writeFileSync(join(directory, `${name}.yaml`), stringify(value, { lineWidth: 0 }));
+function save(name: string, value: unknown, into = directory): void {
+  writeFileSync(join(into, `${name}.yaml`), stringify(value, { lineWidth: 0 }));
 }
 
-function pack(name: string, value: unknown): void {
-  writeFileSync(join(directory, `${name}.json.br`), brotliCompressSync(JSON.stringify(value)));
+function pack(name: string, value: unknown, into = directory): void {
+  writeFileSync(join(into, `${name}.json.br`), brotliCompressSync(JSON.stringify(value)));
+}
+
+function saveIfNew(name: string, value: unknown): void {
+  if (!earlierWith(name).some((one) => isRepeated(value, one, released(`${one}/${name}`)))) save(name, value);
+}
+
+function packIfNew(name: string, value: unknown): void {
+  if (!earlierWith(name).some((one) => isRepeated(value, one, unpacked(`${one}/${name}`)))) pack(name, value);
 }
 
 /** For recordings of real servers, to which each run would give other times, uids and checksums. */
@@ -119,25 +124,18 @@ await packOnce('back-ends', () => recordBackEnds(root));
 await packOnce('restores', () => recordRestores(root));
 await packOnce('mongodb', () => recordMongodb(root));
 await packOnce('identities', () => recordIdentities(root));
-pack('program', recordProgram(root));
-pack('strategies', manifestsIn(join(root, 'examples/strategies')));
-pack('examples', await recordExamples(run, root));
+await packOnce('export', () => recordExport(root));
 const { simulatedCluster } = await import(join(root, 'test/app/history/cluster.ts'));
-save('history', await recordHistory(simulatedCluster));
-pack('chat-alerts', await recordChatAlerts(simulatedCluster));
-pack('summary', await recordSummary(simulatedCluster));
-save('calendars', await recordCalendars(run));
-pack('scheduling', await recordScheduling(run));
-
-const { DIAGNOSTIC_HELP } = await import(join(root, 'src/core/model/diagnostic-help.ts'));
-save('names', added({ ...nameFacts(root), codes: Object.keys(DIAGNOSTIC_HELP) }, earlier('names')));
-const commands = await helpFacts(run, root);
-save('commands', added(commands, earlier('commands')));
-save('chart', added(await chartFacts(root, release), earlier('chart')));
-const notifications = await recordNotifications(run);
-if (!isDeepStrictEqual(notifications, earlier('notifications').at(-1))) save('notifications', notifications);
+saveIfNew('history', await recordHistory(simulatedCluster));
+packIfNew('chat-alerts', await recordChatAlerts(simulatedCluster));
+packIfNew('summary', await recordSummary(simulatedCluster));
+saveIfNew('calendars', await recordCalendars(run));
+saveIfNew('notifications', await recordNotifications(run));
+packIfNew('scheduling', await recordScheduling(run));
 // Each run would give other uids and checksums.
 if (!existsSync(join(directory, 'bucket.tar.gz'))) await recordBackups(root, directory);
+
+const sorted = (files: Files) => Object.entries(files).sort();
 
 for (const name of Object.keys(FIXTURES)) {
   const example = join(root, 'examples', name);
@@ -160,16 +158,26 @@ for (const name of Object.keys(FIXTURES)) {
     }
   });
   const fixture = { now, files };
+  pack(`${name}-output`, await fixtureFacts(run, name, fixture), INTERFACES);
+  const previous = earlierWith(name).at(-1);
   const before = releasedFixture(previous, name);
+  if (isRepeated(sorted(files), previous, sorted(before.files))) continue;
   save(name, {
     now,
     files: Object.fromEntries(Object.entries(files).filter(([path, text]) => before.files[path] !== text)),
     unchanged: Object.keys(files).filter((path) => before.files[path] === files[path]),
     stored: await storedFacts(run, fixture),
   });
-  // All facts, not only the added ones, because `npm test` replays only the latest release.
-  pack(`${name}-output`, await fixtureFacts(run, name, fixture));
 }
-if (released(`${release}/changes`)) save('diffs', await diffFacts(run, release));
-save('output', added(await commandFacts(run), earlier('output')));
-save('flags', await recordFlags(run, commands, Object.assign({}, ...earlier('flags'))));
+
+const { DIAGNOSTIC_HELP } = await import(join(root, 'src/core/model/diagnostic-help.ts'));
+const commands = await helpFacts(run, root);
+save('commands', commands, INTERFACES);
+save('names', { ...nameFacts(root), codes: Object.keys(DIAGNOSTIC_HELP) }, INTERFACES);
+save('chart', await chartFacts(root), INTERFACES);
+save('diffs', await diffFacts(run), INTERFACES);
+save('output', await commandFacts(run), INTERFACES);
+save('flags', await recordFlags(run, commands), INTERFACES);
+pack('program', recordProgram(root), INTERFACES);
+pack('strategies', manifestsIn(join(root, 'examples/strategies')), INTERFACES);
+pack('examples', await recordExamples(run, root), INTERFACES);

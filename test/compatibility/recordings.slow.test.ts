@@ -1,5 +1,4 @@
-import { RELEASES } from './interfaces.ts';
 import { describeRecordings } from './recordings.ts';
 
-// compatibility.test.ts has those of the latest release.
-describeRecordings(RELEASES.slice(0, -1));
+// compatibility.test.ts has the newest recording of each example.
+describeRecordings((releases) => releases.slice(0, -1));

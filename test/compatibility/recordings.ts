@@ -3,16 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import {
   FIXTURES,
-  fixtureFacts,
   INPUT,
   inDirectory,
   missingFacts,
-  NEWEST,
   type Run,
   releasedFixture,
   releasesWith,
   storedFacts,
-  unpacked,
 } from './interfaces.ts';
 
 export const run: Run = (line, cwd) =>
@@ -21,30 +18,22 @@ export const run: Run = (line, cwd) =>
     { cwd },
   );
 
-/** Replays what these releases printed and stored for each example. */
-export function describeRecordings(releases: readonly string[]): void {
+/** Replays what the releases have stored for each example. `select` chooses among those that have a recording. */
+export function describeRecordings(select: (releases: string[]) => string[]): void {
   const recordings = Object.keys(FIXTURES).flatMap((name) =>
-    releasesWith(name)
-      .filter((one) => releases.includes(one))
-      .map((one) => ({
-        version: one === '.' ? '0.1.0' : one,
-        name,
-        fixture: releasedFixture(one, name),
-      })),
+    select(releasesWith(name)).map((one) => ({
+      version: one === '.' ? '0.1.0' : one,
+      name,
+      fixture: releasedFixture(one, name),
+    })),
   );
 
-  describe.each(recordings)('$name of $version', ({ version, name, fixture }) => {
+  describe.each(recordings)('$name of $version', ({ fixture }) => {
     const plan: string = fixture.files['plan.json'];
     const apply = (saved: string) =>
       inDirectory({ ...fixture.files, 'plan.json': saved }, (cwd) =>
         run(`reconcile ${INPUT} --state new --plan plan.json --now ${fixture.now}`, cwd),
       );
-
-    if (version === NEWEST)
-      test('keeps JSON output, log fields and pushed metrics', async () => {
-        const output = unpacked(`${version}/${name}-output`);
-        expect(missingFacts(output, await fixtureFacts(run, name, fixture))).toEqual([]);
-      });
 
     test('reads the released state directory and capture', async () => {
       expect(missingFacts(fixture.stored, await storedFacts(run, fixture))).toEqual([]);

@@ -9,7 +9,7 @@ import { type Facts, inDirectory, jsonFacts, type Run, valueFacts } from './inte
 
 type Server = Awaited<ReturnType<typeof fakeApiServer>>;
 
-/** A time in March 2027 as `DD HH:MM`, and then a command, `finish` to let the open runs succeed, or `fail`. */
+/** A time in March 2027 as `DD HH:MM`, and then a command, `finish` to let the open runs succeed, `fail`, or `expire` to delete all runs. */
 export type Step = string;
 
 export interface SchedulingRecording {
@@ -47,6 +47,17 @@ function annotationOf({ metadata }: KubeObject, key: string): string | undefined
   return metadata.annotations?.[`minutehand.dev/${key}`];
 }
 
+/** What later ticks read from an object. An unrecorded run has no time to live until a tick releases it. */
+function recordsOf(object: KubeObject): string[] {
+  const values = [
+    ...['next-slot', 'after-result', 'unrecorded', 'gaps'].map((key) => [key, annotationOf(object, key)]),
+    ['time to live', object.spec?.ttlSecondsAfterFinished],
+  ];
+  return values.flatMap(([key, value]) =>
+    value === undefined ? [] : `${key} of ${object.metadata.name} = ${value}`,
+  );
+}
+
 function printedFacts(stdout: string): string[] {
   if (!stdout.startsWith('{')) return [];
   const json = JSON.parse(stdout);
@@ -65,10 +76,7 @@ async function playStep(run: Run, server: Server, step: Step) {
   const started = runsIn(server)
     .filter(({ metadata }) => !earlier.has(metadata.name))
     .map((one) => `${one.metadata.name} for ${annotationOf(one, 'slot')}`);
-  const records = server
-    .objects()
-    .filter((one) => annotationOf(one, 'next-slot'))
-    .map((one) => `next-slot of ${one.metadata.name} = ${annotationOf(one, 'next-slot')}`);
+  const records = server.objects().flatMap(recordsOf);
   // One fact names all runs, so that an additional run is a difference too.
   const starts = `starts ${started.sort().join(', ') || 'nothing'}`;
   return { stdout, facts: [`exit ${code}`, starts, ...records, ...printedFacts(stdout)] };
@@ -81,6 +89,10 @@ export async function play(run: Run, objects: readonly KubeObject[], steps: read
   let output = '';
   try {
     for (const step of steps) {
+      if (step.endsWith(' expire')) {
+        for (const one of runsIn(server)) server.remove(keyOf(one));
+        continue;
+      }
       const end = ENDS[step.split(' ')[2]];
       if (end !== undefined) {
         endRuns(server, end);

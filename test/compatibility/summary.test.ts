@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { missingFacts, releasesSince, unpacked } from './interfaces.ts';
+import { missingFacts, releasesWith, unpacked } from './interfaces.ts';
 import { type SummaryRecording, summaryFacts } from './summary.ts';
 
-describe.each(releasesSince('0.9.0'))('the summary of a week that %s has recorded', (release) => {
+describe.each(releasesWith('summary'))('the summary of a week that %s has recorded', (release) => {
   const { objects, facts }: SummaryRecording = unpacked(`${release}/summary`);
 
   test('keeps its JSON fields, verdicts and counts of runs', async () => {

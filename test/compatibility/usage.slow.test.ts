@@ -1,4 +1,4 @@
-/** Uses the flags, the library and the chart as users of the releases do. */
+/** Uses the flags, the library and the chart as users of the newest release do. */
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
@@ -9,46 +9,30 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { chartFacts } from './chart.ts';
 import { outputsFacts, outputsOf } from './examples.ts';
 import { commandFacts, lineFacts } from './flags.ts';
-import { missingFacts, NEWEST, RELEASES, type Run, released, unpacked } from './interfaces.ts';
+import { INTERFACES, missingFacts, type Run, released, unpacked } from './interfaces.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const usesRclone = (line: string) => /^(import|download|delete) /.test(line);
 const run: Run = (line, cwd) =>
   runMinutehand(line.split(' '), { cwd, env: usesRclone(line) ? { PATH } : {} });
 
-const LATER = RELEASES.slice(1);
-
-/** A release rejected these lines as usage errors, and the flag has gained a meaning since. */
-const NOW_ACCEPTED = /^next -f in --timezone /;
-
-const LINES = LATER.flatMap((one) => Object.entries<string[]>(released(`${one}/flags`)));
-
-for (const [line, recorded] of LINES)
+for (const [line, recorded] of Object.entries<string[]>(released('interfaces/flags')))
   test(line, async ({ skip }) => {
     skip(/--(repo|kustomize) /.test(line) && !findProgram('kustomize', 'kubectl'), 'needs kustomize');
     skip(usesRclone(line) && !locate('rclone'), 'needs rclone');
     const facts = await lineFacts(run, line);
     const holds = (fact: string) =>
       fact.startsWith('not ') ? !facts.includes(fact.slice(4)) : facts.includes(fact);
-    const expected = NOW_ACCEPTED.test(line) ? ['exit 0', 'prints JSON'] : recorded;
     expect(
-      expected.filter((fact) => !holds(fact)),
+      recorded.filter((fact) => !holds(fact)),
       facts[0],
     ).toEqual([]);
   });
 
-const WITH_NEW_OUTPUT = LATER.filter((one) => Object.keys(released(`${one}/output`) ?? {}).length > 0);
-
-let currentOutput: ReturnType<typeof commandFacts>;
-
-test.for(WITH_NEW_OUTPUT)(
-  'the commands without a fixture keep the JSON fields of %s',
-  async (release, { skip }) => {
-    skip(!locate('rclone'), 'needs rclone');
-    currentOutput ??= commandFacts(run);
-    expect(missingFacts(released(`${release}/output`), await currentOutput)).toEqual([]);
-  },
-);
+test('the commands without a fixture keep their JSON fields', async ({ skip }) => {
+  skip(!locate('rclone'), 'needs rclone');
+  expect(missingFacts(released('interfaces/output'), await commandFacts(run))).toEqual([]);
+});
 
 test('a program that uses the released library still type-checks', async () => {
   const config = {
@@ -57,19 +41,19 @@ test('a program that uses the released library still type-checks', async () => {
       paths: { minutehand: [join(ROOT, 'src/index.ts')] },
       typeRoots: [join(ROOT, 'node_modules/@types')],
     },
-    include: [join(import.meta.dirname, 'released/*/consumer.mts'), join(ROOT, 'src/**/*.d.ts')],
+    include: [join(INTERFACES, '*.mts'), join(ROOT, 'src/**/*.d.ts')],
   };
   const project = await temporaryFolder({ 'tsconfig.json': JSON.stringify(config) });
   const { stdout, exitCode } = await execa({ preferLocal: true, reject: false })`tsc -p ${project}`;
   expect(exitCode, stdout).toBe(0);
 });
 
-test.for(LATER)('the chart values of %s reach the same objects', async (release, { skip }) => {
+test('the chart values reach the same objects', async ({ skip }) => {
   skip(!findProgram('helm'), 'needs helm');
-  expect(missingFacts(released(`${release}/chart`), await chartFacts(ROOT, release))).toEqual([]);
+  expect(missingFacts(released('interfaces/chart'), await chartFacts(ROOT))).toEqual([]);
 });
 
-for (const { name, manifests, outputs } of unpacked(`${NEWEST}/examples`))
+for (const { name, manifests, outputs } of unpacked('interfaces/examples'))
   test(`each command keeps its JSON on the example ${name}`, async () => {
     const current = outputsFacts(await outputsOf(run, manifests, Object.keys(outputs)));
     expect(missingFacts(outputsFacts(outputs), current)).toEqual([]);

@@ -18,7 +18,7 @@ testOnSite(
     expect(flags, output).toBe('--jobs-in shop');
 
     const upgrade = await site.install(flags);
-    expect(upgrade).toContain(`Upgrade Minutehand 0.9.0 to ${VERSION}`);
+    expect(upgrade).toContain(`Upgrade Minutehand 0.10.0 to ${VERSION}`);
     expect(upgrade).toMatch(/This ends the trial.*A tick has succeeded/s);
     expect(await site.values()).toEqual({
       backups: { bucket: 'backups' },

@@ -1,12 +1,11 @@
-/** Upgrades the releases that the recorded commands make. */
+/** Upgrades the installation that the recorded command makes. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
 import { VERSION } from '#app/version.ts';
-import { jsonFacts, missingFacts } from '#test/compatibility/interfaces.ts';
+import { jsonFacts, missingFacts, NEWEST } from '#test/compatibility/interfaces.ts';
 import { unpackProgram } from '#test/compatibility/program.ts';
-import { testedReleases } from '#test/compatibility/tested-releases.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { type Site, testOnSite } from './site.ts';
 
@@ -34,47 +33,46 @@ function lostFields(released: unknown, current: unknown): string[] {
   return missingFacts({ install: jsonFacts(released) }, { install: jsonFacts(current) });
 }
 
-for (const release of testedReleases('0.9.0'))
-  testOnSite(`what install of ${release} has made upgrades with its values, and rolls back`, async (site) => {
-    const bundle = await unpackProgram(release, join(site.server.folder, 'released'));
-    const { url } = await startReceiver();
-    const file = join(site.server.folder, 'values.json');
-    await writeFile(file, JSON.stringify(VALUES));
-    await site.kubectl('create namespace shop');
-    const flags = `--slack ${url}/hook --jobs-in shop --bucket backups/production --values ${file} --set program.image=${NODE_IMAGE}`;
+testOnSite(`what install of ${NEWEST} has made upgrades with its values, and rolls back`, async (site) => {
+  const bundle = await unpackProgram(join(site.server.folder, 'released'));
+  const { url } = await startReceiver();
+  const file = join(site.server.folder, 'values.json');
+  await writeFile(file, JSON.stringify(VALUES));
+  await site.kubectl('create namespace shop');
+  const flags = `--slack ${url}/hook --jobs-in shop --bucket backups/production --values ${file} --set program.image=${NODE_IMAGE}`;
 
-    const releasedPreview = await installAsJson(site, `${flags} --dry-run`, bundle);
-    expect(lostFields(releasedPreview, await installAsJson(site, `${flags} --dry-run`))).toEqual([]);
+  const releasedPreview = await installAsJson(site, `${flags} --dry-run`, bundle);
+  expect(lostFields(releasedPreview, await installAsJson(site, `${flags} --dry-run`))).toEqual([]);
 
-    await installAsJson(site, `${flags} --yes --wait 0s`, bundle);
-    const rerun = await withTicks(site, installAsJson(site, '--yes', bundle));
-    const values = await site.values();
-    const parts = await site.parts();
+  await installAsJson(site, `${flags} --yes --wait 0s`, bundle);
+  const rerun = await withTicks(site, installAsJson(site, '--yes', bundle));
+  const values = await site.values();
+  const parts = await site.parts();
 
-    const upgrade = await withTicks(site, installAsJson(site, '--yes --force-conflicts'));
-    expect(upgrade).toMatchObject({
-      earlierVersion: release,
-      version: VERSION,
-      tick: { result: 'succeeded' },
-    });
-    expect(upgrade.summary).toMatchObject(rerun.summary);
-    expect(lostFields(rerun, upgrade)).toEqual([]);
-    expect(await site.values()).toMatchObject({
-      ...values,
-      program: { image: NODE_IMAGE, version: VERSION },
-    });
-    expect((await site.container()).image).toBe(NODE_IMAGE);
-    expect(await site.tick()).toContain(`"version":"${VERSION}"`);
-    expect(await site.parts()).toEqual(expect.arrayContaining(parts));
-
-    const downgrade = await site.minutehand('install --yes', { bundle });
-    expect([downgrade.code, downgrade.output]).toEqual([
-      1,
-      expect.stringContaining(`has Minutehand ${VERSION}`),
-    ]);
-
-    await site.mustHelm('rollback minutehand 2');
-    expect(await site.values()).toEqual(values);
-    expect(await site.tick()).toContain(`"version":"${release}"`);
-    expect(await site.install()).toContain(`Upgrade Minutehand ${release} to ${VERSION}`);
+  const upgrade = await withTicks(site, installAsJson(site, '--yes --force-conflicts'));
+  expect(upgrade).toMatchObject({
+    earlierVersion: NEWEST,
+    version: VERSION,
+    tick: { result: 'succeeded' },
   });
+  expect(upgrade.summary).toMatchObject(rerun.summary);
+  expect(lostFields(rerun, upgrade)).toEqual([]);
+  expect(await site.values()).toMatchObject({
+    ...values,
+    program: { image: NODE_IMAGE, version: VERSION },
+  });
+  expect((await site.container()).image).toBe(NODE_IMAGE);
+  expect(await site.tick()).toContain(`"version":"${VERSION}"`);
+  expect(await site.parts()).toEqual(expect.arrayContaining(parts));
+
+  const downgrade = await site.minutehand('install --yes', { bundle });
+  expect([downgrade.code, downgrade.output]).toEqual([
+    1,
+    expect.stringContaining(`has Minutehand ${VERSION}`),
+  ]);
+
+  await site.mustHelm('rollback minutehand 2');
+  expect(await site.values()).toEqual(values);
+  expect(await site.tick()).toContain(`"version":"${NEWEST}"`);
+  expect(await site.install()).toContain(`Upgrade Minutehand ${NEWEST} to ${VERSION}`);
+});

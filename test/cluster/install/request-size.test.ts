@@ -2,8 +2,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from 'vitest';
+import { NEWEST } from '#test/compatibility/interfaces.ts';
 import { unpackProgram } from '#test/compatibility/program.ts';
-import { testedReleases } from '#test/compatibility/tested-releases.ts';
 import { type RecordedRequest, type RecordingProxy, startRecordingProxy } from './recording-proxy.ts';
 import { type Site, testOnSite } from './site.ts';
 
@@ -68,20 +68,16 @@ testOnSite(
   },
 );
 
-for (const release of testedReleases('0.9.0'))
-  testOnSite(
-    `${release} with all options upgrades and rolls back with no request above 1 MiB`,
-    async (site) => {
-      const proxy = await startRecordingProxy(site.server);
-      const throughProxy = `--kubeconfig ${proxy.kubeconfig}`;
-      const bundle = await unpackProgram(release, join(site.server.folder, 'released'));
-      await site.install(await prepareValues(site), { bundle });
+testOnSite(`${NEWEST} with all options upgrades and rolls back with no request above 1 MiB`, async (site) => {
+  const proxy = await startRecordingProxy(site.server);
+  const throughProxy = `--kubeconfig ${proxy.kubeconfig}`;
+  const bundle = await unpackProgram(join(site.server.folder, 'released'));
+  await site.install(await prepareValues(site), { bundle });
 
-      // Helm also writes the earlier record again, which has the size that its chart gave it.
-      await site.install(`--wait 0s ${throughProxy}`);
-      expectWithin(LIMIT, 'upgrade', proxy);
+  // Helm also writes the earlier record again, which has the size that its chart gave it.
+  await site.install(`--wait 0s ${throughProxy}`);
+  expectWithin(LIMIT, 'upgrade', proxy);
 
-      await site.mustHelm(`rollback minutehand 1 ${throughProxy}`);
-      expectWithin(LIMIT, 'rollback', proxy);
-    },
-  );
+  await site.mustHelm(`rollback minutehand 1 ${throughProxy}`);
+  expectWithin(LIMIT, 'rollback', proxy);
+});

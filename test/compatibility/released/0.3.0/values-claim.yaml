@@ -1,1 +1,0 @@
-backups: { claim: given-claim, classes: { sqlite: null } }

@@ -1,4 +1,0 @@
-backfill:
-  - --wait
-suspend:
-  - --all

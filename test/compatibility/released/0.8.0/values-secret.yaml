@@ -1,1 +1,0 @@
-heartbeat: { existingSecret: given-heartbeat-secret }

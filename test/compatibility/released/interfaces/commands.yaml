@@ -1,0 +1,1098 @@
+version -o json:
+  - exit 0
+  - .version string
+  - .node string
+  - .timeZoneData string
+  - .platform string
+reconcile:
+  - --all-namespaces
+  - --as
+  - --cluster
+  - --config
+  - --context
+  - --dry-run
+  - --dry-run=client
+  - --dry-run=server
+  - --dst
+  - --dst=safe
+  - --events
+  - --events=off
+  - --events=on
+  - --exclude
+  - --fail-on
+  - --fail-on=failed
+  - --fail-on=invalid
+  - --filename
+  - --full
+  - --grace
+  - --health
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --lease
+  - --log-format
+  - --log-format=auto
+  - --log-format=json
+  - --log-format=text
+  - --max-creates
+  - --max-creates-per-lane
+  - --max-deletes
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - --ping
+  - --ping-fail
+  - --plan
+  - --plan-max-age
+  - --prune
+  - --pushgateway
+  - --recursive
+  - --rejected-writes
+  - --rejected-writes=fail
+  - --rejected-writes=report
+  - --selector
+  - --shard
+  - --state
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 4
+  - exit 64
+plan:
+  - --all-namespaces
+  - --as
+  - --cache-dir
+  - --checkout
+  - --cluster
+  - --config
+  - --context
+  - --detailed-exitcode
+  - --dst
+  - --dst=safe
+  - --entry
+  - --events
+  - --events=off
+  - --events=on
+  - --exclude
+  - --fail-on
+  - --fail-on=failed
+  - --fail-on=invalid
+  - --fetch
+  - --filename
+  - --from
+  - --full
+  - --grace
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --max-creates
+  - --max-creates-per-lane
+  - --max-deletes
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - --recursive
+  - --renderer
+  - --repo
+  - --selector
+  - --shard
+  - --state
+  - --target
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 2
+  - exit 3
+  - exit 64
+diff:
+  - --acknowledge
+  - --all-namespaces
+  - --as
+  - --base
+  - --cache-dir
+  - --checkout
+  - --cluster
+  - --comment-id
+  - --comment-limit
+  - --config
+  - --context
+  - --detailed-exitcode
+  - --dst
+  - --dst=safe
+  - --entry
+  - --exclude
+  - --fail-on
+  - --fetch
+  - --filename
+  - --full-report
+  - --grace
+  - --head
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --policies
+  - --prune
+  - --recursive
+  - --renderer
+  - --repo
+  - --report
+  - --selector
+  - --state
+  - --statuses
+  - --target
+  - --trailers-from
+  - --user
+  - --validate
+  - --validate=strict
+  - --validate=warn
+  - --verbose
+  - --window
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 2
+  - exit 3
+  - exit 64
+validate:
+  - --cache-dir
+  - --checkout
+  - --config
+  - --entry
+  - --exclude
+  - --fetch
+  - --filename
+  - --grace
+  - --help
+  - --kustomize
+  - --no-color
+  - --now
+  - --output
+  - --output=github
+  - --output=json
+  - --output=junit
+  - --output=sarif
+  - --output=text
+  - --output=yaml
+  - --policies
+  - --recursive
+  - --renderer
+  - --repo
+  - --report
+  - --strict
+  - --target
+  - --validate
+  - --validate=strict
+  - --validate=warn
+  - --verbose
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+next:
+  - --all-namespaces
+  - --as
+  - --cache-dir
+  - --checkout
+  - --cluster
+  - --config
+  - --context
+  - --count
+  - --dst
+  - --dst=safe
+  - --entry
+  - --exclude
+  - --fetch
+  - --filename
+  - --for
+  - --from
+  - --grace
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --namespace
+  - --no-color
+  - --no-headers
+  - --now
+  - --output
+  - --output=json
+  - --output=name
+  - --output=text
+  - --output=wide
+  - --output=yaml
+  - --recursive
+  - --renderer
+  - --repo
+  - --selector
+  - --state
+  - --target
+  - --timezone
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+timeline:
+  - --all-namespaces
+  - --as
+  - --cache-dir
+  - --checkout
+  - --cluster
+  - --config
+  - --context
+  - --dst
+  - --dst=safe
+  - --entry
+  - --exclude
+  - --fetch
+  - --filename
+  - --from
+  - --grace
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=html
+  - --output=json
+  - --output=svg
+  - --output=text
+  - --recursive
+  - --renderer
+  - --repo
+  - --selector
+  - --start
+  - --state
+  - --target
+  - --timezone
+  - --user
+  - --verbose
+  - --window
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+simulate:
+  - --all-namespaces
+  - --as
+  - --cache-dir
+  - --checkout
+  - --cluster
+  - --config
+  - --context
+  - --dst
+  - --dst=safe
+  - --duration
+  - --entry
+  - --exclude
+  - --fetch
+  - --filename
+  - --for
+  - --from
+  - --grace
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --max-creates
+  - --max-creates-per-lane
+  - --max-deletes
+  - --namespace
+  - --no-color
+  - --now
+  - --outcome
+  - --outcome=failed
+  - --outcome=succeeded
+  - --output
+  - --output=json
+  - --output=text
+  - --output=wide
+  - --output=yaml
+  - --pod
+  - --recursive
+  - --renderer
+  - --repo
+  - --selector
+  - --state
+  - --target
+  - --tick-offset
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+explain:
+  - --all-namespaces
+  - --as
+  - --cache-dir
+  - --checkout
+  - --cluster
+  - --config
+  - --context
+  - --dst
+  - --dst=safe
+  - --entry
+  - --exclude
+  - --fetch
+  - --filename
+  - --from
+  - --grace
+  - --help
+  - --history
+  - --kubeconfig
+  - --kustomize
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - --recursive
+  - --renderer
+  - --repo
+  - --selector
+  - --state
+  - --target
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+get:
+  - --all-namespaces
+  - --application
+  - --as
+  - --cluster
+  - --config
+  - --context
+  - --detailed-exitcode
+  - --exclude
+  - --filename
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --namespace
+  - --no-color
+  - --no-headers
+  - --now
+  - --output
+  - --output=json
+  - --output=name
+  - --output=text
+  - --output=wide
+  - --output=yaml
+  - --plan
+  - --recursive
+  - --state
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 2
+  - exit 3
+  - exit 64
+run:
+  - --arg
+  - --as
+  - --backup
+  - --cluster
+  - --config
+  - --container
+  - --context
+  - --despite-running
+  - --dry-run
+  - --dry-run=client
+  - --dry-run=server
+  - --env
+  - --exclude
+  - --filename
+  - --follow
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --name
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - --parameter
+  - --recursive
+  - --state
+  - --target
+  - --user
+  - --verbose
+  - --wait
+  - -R, --recursive
+  - -c, --container
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+backfill:
+  - --as
+  - --cluster
+  - --config
+  - --context
+  - --despite-exclusion
+  - --despite-running
+  - --dry-run
+  - --dry-run=client
+  - --dry-run=server
+  - --dst
+  - --dst=safe
+  - --exclude
+  - --filename
+  - --from
+  - --grace
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --max-creates
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - --recursive
+  - --state
+  - --to
+  - --user
+  - --verbose
+  - --wait
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+suspend:
+  - --all
+  - --all-namespaces
+  - --as
+  - --cluster
+  - --config
+  - --context
+  - --dry-run
+  - --dry-run=client
+  - --dry-run=server
+  - --dst
+  - --dst=safe
+  - --exclude
+  - --filename
+  - --grace
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - --recursive
+  - --selector
+  - --state
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+resume:
+  - --all-namespaces
+  - --as
+  - --cluster
+  - --config
+  - --context
+  - --dry-run
+  - --dry-run=client
+  - --dry-run=server
+  - --dst
+  - --dst=safe
+  - --exclude
+  - --filename
+  - --grace
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - --recursive
+  - --selector
+  - --state
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+adopt:
+  - --all
+  - --all-namespaces
+  - --as
+  - --cluster
+  - --config
+  - --context
+  - --dry-run
+  - --dry-run=client
+  - --dry-run=server
+  - --exclude
+  - --filename
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --namespace
+  - --no-color
+  - --output
+  - --output=json
+  - --output=text
+  - --output=wide
+  - --output=yaml
+  - --recursive
+  - --reset-anchor
+  - --selector
+  - --state
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+capture:
+  - --all-namespaces
+  - --as
+  - --cluster
+  - --config
+  - --context
+  - --dst
+  - --dst=safe
+  - --exclude
+  - --filename
+  - --grace
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --max-creates
+  - --max-creates-per-lane
+  - --max-deletes
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=yaml
+  - --recursive
+  - --selector
+  - --state
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+completion:
+  - --help
+  - -h, --help
+  - exit 0
+  - exit 64
+version:
+  - --help
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - -h, --help
+  - -o, --output
+  - exit 0
+  - exit 64
+status:
+  - --all-namespaces
+  - --as
+  - --cluster
+  - --config
+  - --context
+  - --dst
+  - --dst=safe
+  - --exclude
+  - --fail-on
+  - --fail-on=unhealthy
+  - --fail-on=unknown
+  - --filename
+  - --from
+  - --grace
+  - --help
+  - --history
+  - --kubeconfig
+  - --kustomize
+  - --namespace
+  - --no-color
+  - --no-headers
+  - --now
+  - --output
+  - --output=html
+  - --output=json
+  - --output=markdown
+  - --output=name
+  - --output=text
+  - --output=wide
+  - --output=yaml
+  - --recursive
+  - --selector
+  - --state
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+coverage:
+  - --all-namespaces
+  - --as
+  - --cache-dir
+  - --checkout
+  - --cluster
+  - --config
+  - --context
+  - --entry
+  - --exclude
+  - --fail-on
+  - --fetch
+  - --filename
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --namespace
+  - --no-color
+  - --no-headers
+  - --now
+  - --output
+  - --output=json
+  - --output=markdown
+  - --output=name
+  - --output=text
+  - --output=wide
+  - --output=yaml
+  - --recursive
+  - --renderer
+  - --repo
+  - --selector
+  - --target
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+verify:
+  - --as
+  - --cluster
+  - --config
+  - --context
+  - --dry-run
+  - --dry-run=client
+  - --dry-run=server
+  - --exclude
+  - --filename
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - --parameter
+  - --recursive
+  - --state
+  - --user
+  - --verbose
+  - --wait
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+import:
+  - --all-namespaces
+  - --as
+  - --cluster
+  - --config
+  - --context
+  - --dry-run
+  - --dry-run=client
+  - --dry-run=server
+  - --from-namespace
+  - --help
+  - --kubeconfig
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=text
+  - --output=wide
+  - --output=yaml
+  - --own
+  - --selector
+  - --source
+  - --user
+  - --writer
+  - -A, --all-namespaces
+  - -h, --help
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+notify:
+  - --as
+  - --cluster
+  - --config
+  - --context
+  - --dry-run
+  - --filename
+  - --help
+  - --in-cluster
+  - --kubeconfig
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - --sink
+  - --state
+  - --user
+  - --wait
+  - -f, --filename
+  - -h, --help
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+restore:
+  - --all
+  - --all-namespaces
+  - --as
+  - --backup-first
+  - --before
+  - --cluster
+  - --config
+  - --context
+  - --despite-running
+  - --dry-run
+  - --dry-run=client
+  - --dry-run=server
+  - --exclude
+  - --filename
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --lost
+  - --name
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - --parameter
+  - --recursive
+  - --state
+  - --target
+  - --user
+  - --verbose
+  - --wait
+  - --writer
+  - --yes
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -n, --namespace
+  - -o, --output
+  - -y, --yes
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+download:
+  - --as
+  - --before
+  - --cluster
+  - --config
+  - --context
+  - --help
+  - --kubeconfig
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - --source
+  - --to
+  - --user
+  - --writer
+  - -h, --help
+  - -n, --namespace
+  - -o, --output
+  - exit 0
+  - exit 1
+  - exit 64
+delete:
+  - --as
+  - --cluster
+  - --config
+  - --context
+  - --dry-run
+  - --dry-run=client
+  - --dry-run=server
+  - --help
+  - --kubeconfig
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=text
+  - --output=wide
+  - --output=yaml
+  - --plan
+  - --source
+  - --user
+  - --yes
+  - -h, --help
+  - -n, --namespace
+  - -o, --output
+  - -y, --yes
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+logs:
+  - --all-namespaces
+  - --as
+  - --cluster
+  - --config
+  - --container
+  - --context
+  - --exclude
+  - --filename
+  - --follow
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --namespace
+  - --no-color
+  - --now
+  - --recursive
+  - --state
+  - --tail
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -c, --container
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -n, --namespace
+  - exit 0
+  - exit 1
+  - exit 64
+install:
+  - --bucket
+  - --context
+  - --dry-run
+  - --export
+  - --force-conflicts
+  - --help
+  - --jobs-in
+  - --kubeconfig
+  - --no-color
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - --set
+  - --slack
+  - --values
+  - --wait
+  - --yes
+  - -h, --help
+  - -o, --output
+  - -y, --yes
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64

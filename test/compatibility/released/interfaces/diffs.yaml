@@ -1,0 +1,794 @@
+a renamed CronJob:
+  - exit 0
+  - .base string
+  - .basis string
+  - .broken[]
+  - .days[]
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after.at string
+  - .peaks[].after.starts number
+  - .peaks[].before.at string
+  - .peaks[].before.starts number
+  - .referents[]
+  - .relevant boolean
+  - .schedules[]
+  - .schedules[].acknowledged[]
+  - .schedules[].after.actor string
+  - .schedules[].after.code = observed
+  - .schedules[].after.foreseen.code = waiting
+  - .schedules[].after.foreseen.next string
+  - .schedules[].after.next null
+  - .schedules[].apiVersion string
+  - .schedules[].before.actor string
+  - .schedules[].before.code = observed
+  - .schedules[].before.foreseen.code = waiting
+  - .schedules[].before.foreseen.next string
+  - .schedules[].before.next null
+  - .schedules[].broken[]
+  - .schedules[].change string
+  - .schedules[].clockChanges[]
+  - .schedules[].fields[]
+  - .schedules[].firings.added[]
+  - .schedules[].firings.added[].slot string
+  - .schedules[].firings.after number
+  - .schedules[].firings.before number
+  - .schedules[].firings.days[]
+  - .schedules[].firings.days[].after number
+  - .schedules[].firings.days[].before number
+  - .schedules[].firings.days[].day string
+  - .schedules[].firings.moved[]
+  - .schedules[].firings.removed[]
+  - .schedules[].firings.removed[].slot string
+  - .schedules[].kind string
+  - .schedules[].mended[]
+  - .schedules[].merge.cancels[]
+  - .schedules[].merge.prunes[]
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].neverFires boolean
+  - .schedules[].place.column number
+  - .schedules[].place.document number
+  - .schedules[].place.file string
+  - .schedules[].place.line number
+  - .schedules[].renamedFrom.group string
+  - .schedules[].renamedFrom.kind string
+  - .schedules[].renamedFrom.name string
+  - .schedules[].renamedFrom.namespace string
+  - .schedules[].renamedTo.group string
+  - .schedules[].renamedTo.kind string
+  - .schedules[].renamedTo.name string
+  - .schedules[].renamedTo.namespace string
+  - .schedules[].runsAfter number
+  - .schedules[].runsBefore number
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .unresolved[]
+  - .until string
+  - .schedules[].change = added
+  - .schedules[].change = removed
+  - .schedules[].renamedFrom.group = batch
+  - .schedules[].renamedFrom.kind = CronJob
+  - .schedules[].renamedFrom.name = digest
+  - .schedules[].renamedFrom.namespace = shop
+  - .schedules[].renamedTo.group = batch
+  - .schedules[].renamedTo.kind = CronJob
+  - .schedules[].renamedTo.name = shop-digest
+  - .schedules[].renamedTo.namespace = shop
+a shorter retention:
+  - exit 3
+  - .base string
+  - .basis string
+  - .broken[]
+  - .days[]
+  - .deletions[]
+  - .deletions[].certain boolean
+  - .deletions[].effect string
+  - .deletions[].fix string
+  - .deletions[].message string
+  - .deletions[].object.group string
+  - .deletions[].object.kind string
+  - .deletions[].object.name string
+  - .deletions[].object.namespace string
+  - .deletions[].place.column number
+  - .deletions[].place.document number
+  - .deletions[].place.file string
+  - .deletions[].place.line number
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after.at string
+  - .peaks[].after.starts number
+  - .peaks[].before.at string
+  - .peaks[].before.starts number
+  - .referents[]
+  - .relevant boolean
+  - .schedules[]
+  - .schedules[].acknowledged[]
+  - .schedules[].after.actor string
+  - .schedules[].after.code = observed
+  - .schedules[].after.foreseen.code = waiting
+  - .schedules[].after.foreseen.next string
+  - .schedules[].after.next null
+  - .schedules[].apiVersion string
+  - .schedules[].before.actor string
+  - .schedules[].before.code = observed
+  - .schedules[].before.foreseen.code = waiting
+  - .schedules[].before.foreseen.next string
+  - .schedules[].before.next null
+  - .schedules[].broken[]
+  - .schedules[].change string
+  - .schedules[].clockChanges[]
+  - .schedules[].fields[]
+  - .schedules[].fields[].after string
+  - .schedules[].fields[].before string
+  - .schedules[].fields[].path string
+  - .schedules[].firings.added[]
+  - .schedules[].firings.after number
+  - .schedules[].firings.before number
+  - .schedules[].firings.days[]
+  - .schedules[].firings.moved[]
+  - .schedules[].firings.removed[]
+  - .schedules[].kind string
+  - .schedules[].mended[]
+  - .schedules[].merge.cancels[]
+  - .schedules[].merge.prunes[]
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].neverFires boolean
+  - .schedules[].place.column number
+  - .schedules[].place.document number
+  - .schedules[].place.file string
+  - .schedules[].place.line number
+  - .schedules[].runsAfter number
+  - .schedules[].runsBefore number
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .tripped[].guard string
+  - .tripped[].schedules[]
+  - .tripped[].schedules[].group string
+  - .tripped[].schedules[].kind string
+  - .tripped[].schedules[].name string
+  - .tripped[].schedules[].namespace string
+  - .tripped[].trailers[]
+  - .tripped[].trailers[] string
+  - .unresolved[]
+  - .until string
+  - .deletions[].effect = shortens-retention
+  - .schedules[].change = changed
+  - .tripped[].guard = shortens-retention
+a renamed claim whose volume is retained:
+  - exit 0
+  - .base string
+  - .basis string
+  - .broken[]
+  - .coverage[]
+  - .coverage[].backups[]
+  - .coverage[].change string
+  - .coverage[].claims[]
+  - .coverage[].claims[] string
+  - .coverage[].coverage string
+  - .coverage[].group string
+  - .coverage[].kind string
+  - .coverage[].lastSuccess null
+  - .coverage[].lastSuccessAgeSeconds null
+  - .coverage[].longestGapSeconds null
+  - .coverage[].maxGapSeconds null
+  - .coverage[].message string
+  - .coverage[].name string
+  - .coverage[].namespace string
+  - .coverage[].place.column number
+  - .coverage[].place.document number
+  - .coverage[].place.file string
+  - .coverage[].place.line number
+  - .coverage[].reason = NoBackup
+  - .days[]
+  - .deletions[]
+  - .deletions[].certain boolean
+  - .deletions[].effect string
+  - .deletions[].message string
+  - .deletions[].object.group string
+  - .deletions[].object.kind string
+  - .deletions[].object.name string
+  - .deletions[].object.namespace string
+  - .deletions[].place.column number
+  - .deletions[].place.document number
+  - .deletions[].place.file string
+  - .deletions[].place.line number
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after null
+  - .peaks[].before null
+  - .referents[]
+  - .referents[].apiVersion string
+  - .referents[].broken[]
+  - .referents[].change string
+  - .referents[].fields[]
+  - .referents[].kind string
+  - .referents[].mended[]
+  - .referents[].name string
+  - .referents[].namespace string
+  - .referents[].place.column number
+  - .referents[].place.document number
+  - .referents[].place.file string
+  - .referents[].place.line number
+  - .referents[].prunes[]
+  - .relevant boolean
+  - .schedules[]
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .unresolved[]
+  - .until string
+  - .coverage[].change = new
+  - .deletions[].effect = releases-volume
+  - .referents[].change = added
+  - .referents[].change = removed
+a workload that moves to another claim without its CronJob:
+  - exit 3
+  - .base string
+  - .basis string
+  - .broken[]
+  - .coverage[]
+  - .coverage[].backups[]
+  - .coverage[].change string
+  - .coverage[].claims[]
+  - .coverage[].claims[] string
+  - .coverage[].coverage string
+  - .coverage[].group string
+  - .coverage[].kind string
+  - .coverage[].lastSuccess null
+  - .coverage[].lastSuccessAgeSeconds null
+  - .coverage[].longestGapSeconds null
+  - .coverage[].maxGapSeconds null
+  - .coverage[].message string
+  - .coverage[].name string
+  - .coverage[].namespace string
+  - .coverage[].place.column number
+  - .coverage[].place.document number
+  - .coverage[].place.file string
+  - .coverage[].place.line number
+  - .coverage[].reason = NoBackup
+  - .days[]
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after.at string
+  - .peaks[].after.starts number
+  - .peaks[].before.at string
+  - .peaks[].before.starts number
+  - .referents[]
+  - .relevant boolean
+  - .schedules[]
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .tripped[].guard string
+  - .tripped[].schedules[]
+  - .tripped[].schedules[].group string
+  - .tripped[].schedules[].kind string
+  - .tripped[].schedules[].name string
+  - .tripped[].schedules[].namespace string
+  - .tripped[].trailers[]
+  - .tripped[].trailers[] string
+  - .unresolved[]
+  - .until string
+  - .coverage[].change = left-behind
+  - .tripped[].guard = left-behind
+a new RestoreJob:
+  - exit 3
+  - .base string
+  - .basis string
+  - .broken[]
+  - .days[]
+  - .deletions[]
+  - .deletions[].certain boolean
+  - .deletions[].effect string
+  - .deletions[].fix string
+  - .deletions[].message string
+  - .deletions[].object.group string
+  - .deletions[].object.kind string
+  - .deletions[].object.name string
+  - .deletions[].object.namespace string
+  - .deletions[].place.column number
+  - .deletions[].place.document number
+  - .deletions[].place.file string
+  - .deletions[].place.line number
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after null
+  - .peaks[].before null
+  - .referents[]
+  - .referents[].apiVersion string
+  - .referents[].broken[]
+  - .referents[].change string
+  - .referents[].fields[]
+  - .referents[].kind string
+  - .referents[].mended[]
+  - .referents[].name string
+  - .referents[].namespace string
+  - .referents[].place.column number
+  - .referents[].place.document number
+  - .referents[].place.file string
+  - .referents[].place.line number
+  - .referents[].prunes[]
+  - .relevant boolean
+  - .schedules[]
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .tripped[].guard string
+  - .tripped[].schedules[]
+  - .tripped[].schedules[].group string
+  - .tripped[].schedules[].kind string
+  - .tripped[].schedules[].name string
+  - .tripped[].schedules[].namespace string
+  - .tripped[].trailers[]
+  - .tripped[].trailers[] string
+  - .unresolved[]
+  - .until string
+  - .deletions[].effect = overwrites-data
+  - .referents[].change = added
+  - .referents[].change = removed
+  - .tripped[].guard = overwrites-data
+an exclusion after the window:
+  - exit 0
+  - .base string
+  - .basis string
+  - .broken[]
+  - .days[]
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after.at string
+  - .peaks[].after.starts number
+  - .peaks[].before.at string
+  - .peaks[].before.starts number
+  - .referents[]
+  - .relevant boolean
+  - .schedules[]
+  - .schedules[].acknowledged[]
+  - .schedules[].after.code = waiting
+  - .schedules[].after.next string
+  - .schedules[].apiVersion string
+  - .schedules[].before.code = waiting
+  - .schedules[].before.next string
+  - .schedules[].broken[]
+  - .schedules[].change string
+  - .schedules[].clockChanges[]
+  - .schedules[].fields[]
+  - .schedules[].fields[].after string
+  - .schedules[].fields[].before string
+  - .schedules[].fields[].path string
+  - .schedules[].firings.added[]
+  - .schedules[].firings.after number
+  - .schedules[].firings.before number
+  - .schedules[].firings.days[]
+  - .schedules[].firings.moved[]
+  - .schedules[].firings.removed[]
+  - .schedules[].kind string
+  - .schedules[].later.after number
+  - .schedules[].later.before number
+  - .schedules[].later.change string
+  - .schedules[].later.oppositeSlot string
+  - .schedules[].later.slot string
+  - .schedules[].mended[]
+  - .schedules[].merge.cancels[]
+  - .schedules[].merge.prunes[]
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].neverFires boolean
+  - .schedules[].place.column number
+  - .schedules[].place.document number
+  - .schedules[].place.file string
+  - .schedules[].place.line number
+  - .schedules[].runsAfter number
+  - .schedules[].runsBefore number
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .unresolved[]
+  - .until string
+  - .schedules[].change = changed
+  - .schedules[].later.change = added
+another concurrency group:
+  - exit 0
+  - .base string
+  - .basis string
+  - .broken[]
+  - .days[]
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after.at string
+  - .peaks[].after.starts number
+  - .peaks[].before.at string
+  - .peaks[].before.starts number
+  - .referents[]
+  - .relevant boolean
+  - .schedules[]
+  - .schedules[].acknowledged[]
+  - .schedules[].after.code = waiting
+  - .schedules[].after.next string
+  - .schedules[].apiVersion string
+  - .schedules[].before.code = waiting
+  - .schedules[].before.next string
+  - .schedules[].broken[]
+  - .schedules[].change string
+  - .schedules[].clockChanges[]
+  - .schedules[].concurrencyGroup.after string
+  - .schedules[].concurrencyGroup.before string
+  - .schedules[].concurrencyGroup.members[]
+  - .schedules[].concurrencyGroup.members[].group string
+  - .schedules[].concurrencyGroup.members[].kind string
+  - .schedules[].concurrencyGroup.members[].name string
+  - .schedules[].concurrencyGroup.members[].namespace string
+  - .schedules[].fields[]
+  - .schedules[].fields[].after string
+  - .schedules[].fields[].before string
+  - .schedules[].fields[].path string
+  - .schedules[].firings.added[]
+  - .schedules[].firings.after number
+  - .schedules[].firings.before number
+  - .schedules[].firings.days[]
+  - .schedules[].firings.moved[]
+  - .schedules[].firings.removed[]
+  - .schedules[].kind string
+  - .schedules[].mended[]
+  - .schedules[].merge.cancels[]
+  - .schedules[].merge.prunes[]
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].neverFires boolean
+  - .schedules[].place.column number
+  - .schedules[].place.document number
+  - .schedules[].place.file string
+  - .schedules[].place.line number
+  - .schedules[].runsAfter number
+  - .schedules[].runsBefore number
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .unresolved[]
+  - .until string
+  - .schedules[].change = changed
+another first:
+  - exit 0
+  - .base string
+  - .basis string
+  - .broken[]
+  - .days[]
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after.at string
+  - .peaks[].after.starts number
+  - .peaks[].before.at string
+  - .peaks[].before.starts number
+  - .referents[]
+  - .relevant boolean
+  - .schedules[]
+  - .schedules[].acknowledged[]
+  - .schedules[].after.code = waiting
+  - .schedules[].after.next string
+  - .schedules[].apiVersion string
+  - .schedules[].before.code = waiting
+  - .schedules[].before.next string
+  - .schedules[].broken[]
+  - .schedules[].change string
+  - .schedules[].clockChanges[]
+  - .schedules[].fields[]
+  - .schedules[].fields[].after string
+  - .schedules[].fields[].before string
+  - .schedules[].fields[].path string
+  - .schedules[].firings.added[]
+  - .schedules[].firings.after number
+  - .schedules[].firings.before number
+  - .schedules[].firings.days[]
+  - .schedules[].firings.moved[]
+  - .schedules[].firings.removed[]
+  - .schedules[].first.after.kind string
+  - .schedules[].first.after.name string
+  - .schedules[].first.before.kind string
+  - .schedules[].first.before.name string
+  - .schedules[].kind string
+  - .schedules[].mended[]
+  - .schedules[].merge.cancels[]
+  - .schedules[].merge.prunes[]
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].neverFires boolean
+  - .schedules[].place.column number
+  - .schedules[].place.document number
+  - .schedules[].place.file string
+  - .schedules[].place.line number
+  - .schedules[].runsAfter number
+  - .schedules[].runsBefore number
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .unresolved[]
+  - .until string
+  - .schedules[].change = changed
+a handover:
+  - exit 0
+  - .base string
+  - .basis string
+  - .broken[]
+  - .days[]
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after.at string
+  - .peaks[].after.starts number
+  - .peaks[].before.at string
+  - .peaks[].before.starts number
+  - .referents[]
+  - .relevant boolean
+  - .schedules[]
+  - .schedules[].acknowledged[]
+  - .schedules[].after.code = waiting
+  - .schedules[].after.next string
+  - .schedules[].apiVersion string
+  - .schedules[].before.actor string
+  - .schedules[].before.code = observed
+  - .schedules[].before.foreseen.code = waiting
+  - .schedules[].before.foreseen.next string
+  - .schedules[].before.next null
+  - .schedules[].broken[]
+  - .schedules[].change string
+  - .schedules[].clockChanges[]
+  - .schedules[].fields[]
+  - .schedules[].fields[].after boolean
+  - .schedules[].fields[].after.minutehand.dev/scheduler string
+  - .schedules[].fields[].before boolean
+  - .schedules[].fields[].path string
+  - .schedules[].firings.added[]
+  - .schedules[].firings.after number
+  - .schedules[].firings.before number
+  - .schedules[].firings.days[]
+  - .schedules[].firings.moved[]
+  - .schedules[].firings.removed[]
+  - .schedules[].handover.direction string
+  - .schedules[].kind string
+  - .schedules[].mended[]
+  - .schedules[].merge.cancels[]
+  - .schedules[].merge.prunes[]
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].neverFires boolean
+  - .schedules[].place.column number
+  - .schedules[].place.document number
+  - .schedules[].place.file string
+  - .schedules[].place.line number
+  - .schedules[].runsAfter number
+  - .schedules[].runsBefore number
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .unresolved[]
+  - .until string
+  - .schedules[].change = changed
+a holiday that moves a business day into the past:
+  - exit 0
+  - .base string
+  - .basis string
+  - .broken[]
+  - .days[]
+  - .days[].after number
+  - .days[].before number
+  - .days[].day string
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after null
+  - .peaks[].before.at string
+  - .peaks[].before.starts number
+  - .peaks[].lane.group string
+  - .peaks[].lane.kind string
+  - .peaks[].lane.name string
+  - .referents[]
+  - .relevant boolean
+  - .schedules[]
+  - .schedules[].acknowledged[]
+  - .schedules[].after.code = waiting
+  - .schedules[].after.next string
+  - .schedules[].apiVersion string
+  - .schedules[].before.code = waiting
+  - .schedules[].before.next string
+  - .schedules[].broken[]
+  - .schedules[].broken[].code = RunMovedAcrossNow
+  - .schedules[].broken[].fix string
+  - .schedules[].broken[].object.group string
+  - .schedules[].broken[].object.kind string
+  - .schedules[].broken[].object.name string
+  - .schedules[].broken[].object.namespace string
+  - .schedules[].broken[].path[]
+  - .schedules[].broken[].path[] string
+  - .schedules[].broken[].place.column number
+  - .schedules[].broken[].place.document number
+  - .schedules[].broken[].place.file string
+  - .schedules[].broken[].place.line number
+  - .schedules[].broken[].severity string
+  - .schedules[].broken[].what string
+  - .schedules[].broken[].why string
+  - .schedules[].change string
+  - .schedules[].clockChanges[]
+  - .schedules[].fields[]
+  - .schedules[].fields[].after string
+  - .schedules[].fields[].before string
+  - .schedules[].fields[].path string
+  - .schedules[].firings.added[]
+  - .schedules[].firings.after number
+  - .schedules[].firings.before number
+  - .schedules[].firings.days[]
+  - .schedules[].firings.days[].after number
+  - .schedules[].firings.days[].before number
+  - .schedules[].firings.days[].day string
+  - .schedules[].firings.moved[]
+  - .schedules[].firings.removed[]
+  - .schedules[].firings.removed[].slot string
+  - .schedules[].kind string
+  - .schedules[].mended[]
+  - .schedules[].merge.cancels[]
+  - .schedules[].merge.prunes[]
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].neverFires boolean
+  - .schedules[].place.column number
+  - .schedules[].place.document number
+  - .schedules[].place.file string
+  - .schedules[].place.line number
+  - .schedules[].runsAfter number
+  - .schedules[].runsBefore number
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .unresolved[]
+  - .until string
+  - .schedules[].change = changed

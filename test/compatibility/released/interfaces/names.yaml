@@ -1,0 +1,1558 @@
+change-set schema:
+  - = 1
+  - = FinalizerDone
+  - = HistoryLimit
+  - = LeftoverMark
+  - = Recorded
+  - = Replaced
+  - = Retention
+  - = SlotDue
+  - = StatusChanged
+  - = TimeToLive
+  - = Transition
+  - = WorkCounted
+  - = WorkDone
+  - = WorkDropped
+  - = WorkEnded
+  - = WorkStarted
+  - = WorkSurplus
+  - = WorkSuspended
+  - = annotate
+  - = apply
+  - = conflict
+  - = create
+  - = deferred
+  - = delete
+  - = deleting
+  - = empty
+  - = error
+  - = event
+  - = expired
+  - = failed
+  - = finished
+  - = fired
+  - = foreign
+  - = held
+  - = invalid
+  - = note
+  - = observed
+  - = pending
+  - = release
+  - = releasing
+  - = running
+  - = started
+  - = status
+  - = succeeded
+  - = suspended
+  - = true
+  - = unreadable
+  - = waiting
+  - = warning
+  - actor
+  - after
+  - annotations
+  - apiVersion
+  - before
+  - body
+  - changes
+  - code
+  - column
+  - count
+  - counts
+  - creates
+  - deletes
+  - detail
+  - diagnostics
+  - diff
+  - document
+  - driver
+  - events
+  - expired
+  - failedEarlier
+  - fields
+  - file
+  - finalizers
+  - fix
+  - followUp
+  - foreseen
+  - formatVersion
+  - graceSeconds
+  - group
+  - kind
+  - labels
+  - lateSeconds
+  - line
+  - marks
+  - name
+  - namespace
+  - next
+  - nextUntil
+  - now
+  - object
+  - oldest
+  - orders
+  - path
+  - place
+  - precondition
+  - reason
+  - releases
+  - resourceVersion
+  - retention
+  - runs
+  - schedules
+  - severity
+  - slot
+  - state
+  - states
+  - statuses
+  - subresource
+  - superseded
+  - uid
+  - unchanged
+  - verb
+  - verdict
+  - verdicts
+  - what
+  - why
+  - works
+comparison schema:
+  - = 1
+  - = CronJob
+  - = Plan
+  - = added
+  - = affected
+  - = applied
+  - = assumed
+  - = awaits-prune
+  - = awaits-sync
+  - = back
+  - = blocked
+  - = broken
+  - = build-failed
+  - = cancels
+  - = changed
+  - = chart-version
+  - = conflict
+  - = deadline
+  - = declared
+  - = deferred
+  - = deleted
+  - = deletes-data
+  - = deleting
+  - = empty
+  - = error
+  - = exempt
+  - = expired
+  - = expression
+  - = extra-run
+  - = failed
+  - = fired
+  - = fires-now
+  - = firesNow
+  - = firingsAdded
+  - = firingsAfter
+  - = firingsBefore
+  - = firingsMoved
+  - = firingsRemoved
+  - = gap
+  - = generator
+  - = held
+  - = invalid
+  - = kept
+  - = left-behind
+  - = likely-mistake
+  - = longer
+  - = loses-data
+  - = lost
+  - = missing-path
+  - = never-fires
+  - = neverFires
+  - = new
+  - = no
+  - = not-pruned
+  - = not-rendered
+  - = note
+  - = observed
+  - = other
+  - = other-repository
+  - = over
+  - = overwrites-data
+  - = partly-deployed
+  - = peak
+  - = plugin
+  - = protected
+  - = prunes
+  - = recorded
+  - = recreated
+  - = released
+  - = releases-volume
+  - = remote-base
+  - = remote-chart
+  - = removed
+  - = resets-schedule
+  - = resource-set
+  - = shortens-retention
+  - = skipped
+  - = source
+  - = stops
+  - = suspended
+  - = target-not-found
+  - = true
+  - = unchanged
+  - = unknown
+  - = unknown-values
+  - = unknown-variable
+  - = unprotected
+  - = unreadable
+  - = unresolved
+  - = unresolved-schedule
+  - = unselected
+  - = unset-variable
+  - = unsupported-kind
+  - = unsuspended
+  - = waiting
+  - = warning
+  - = yes
+  - = zone
+  - above
+  - accepted
+  - acknowledged
+  - actor
+  - added
+  - after
+  - afterwards
+  - apiVersion
+  - at
+  - backups
+  - base
+  - basis
+  - before
+  - blocked
+  - broken
+  - cancels
+  - cause
+  - certain
+  - change
+  - claims
+  - clockChanges
+  - code
+  - column
+  - commit
+  - concurrencyGroup
+  - condition
+  - count
+  - coverage
+  - day
+  - days
+  - deletions
+  - detail
+  - direction
+  - document
+  - effect
+  - expired
+  - extra
+  - fields
+  - file
+  - firesNow
+  - firings
+  - first
+  - fix
+  - foreseen
+  - formatVersion
+  - from
+  - group
+  - guard
+  - handover
+  - head
+  - holds
+  - keys
+  - kind
+  - lacksInstallation
+  - lane
+  - lapsesAt
+  - lastSuccess
+  - lastSuccessAgeSeconds
+  - lateSeconds
+  - later
+  - line
+  - longestGapSeconds
+  - maxGapSeconds
+  - members
+  - mended
+  - merge
+  - message
+  - moved
+  - name
+  - namespace
+  - neverFires
+  - next
+  - nextUntil
+  - noLongerFires
+  - now
+  - object
+  - objects
+  - oldest
+  - oppositeSlot
+  - otherwise
+  - outcome
+  - path
+  - peaks
+  - place
+  - protects
+  - prunes
+  - reason
+  - referents
+  - releases
+  - relevant
+  - removed
+  - renamedFrom
+  - renamedTo
+  - runs
+  - runsAfter
+  - runsBefore
+  - schedules
+  - severity
+  - slot
+  - starts
+  - startsBy
+  - superseded
+  - target
+  - to
+  - totals
+  - touchesSchedule
+  - trailers
+  - tripped
+  - undeployed
+  - unknown
+  - unresolved
+  - until
+  - values
+  - versionOnly
+  - volume
+  - what
+  - why
+config schema:
+  - = agent
+  - = alertmanager
+  - = auto
+  - = boolean
+  - = discord
+  - = endpoint
+  - = fail
+  - = integer
+  - = json
+  - = kopiur
+  - = kubernetes
+  - = list
+  - = location
+  - = manage
+  - = netresearch
+  - = ntfy
+  - = observe
+  - = off
+  - = on
+  - = operator
+  - = policy
+  - = report
+  - = repository
+  - = robfig1-seconds
+  - = robfig3
+  - = safe
+  - = secret
+  - = slack
+  - = snapshotClass
+  - = source
+  - = storageClass
+  - = string
+  - = teams
+  - = telegram
+  - = text
+  - = webhook
+  - active
+  - age
+  - alertAfter
+  - allowedNamespaces
+  - apiVersions
+  - backupPlan
+  - backups
+  - body
+  - budget
+  - budgets
+  - charts
+  - claimLabels
+  - claimName
+  - claimSpec
+  - cleanupTime
+  - cluster
+  - concurrencyPolicy
+  - contains
+  - cron
+  - cronJob
+  - daily
+  - database
+  - defaults
+  - dialect
+  - dst
+  - duration
+  - empty
+  - enabled
+  - entries
+  - errors
+  - etcdDefragPolicy
+  - events
+  - excludeNamespaces
+  - expires
+  - expression
+  - expressions
+  - failed
+  - failedHistoryLimit
+  - failureEvent
+  - failures
+  - fields
+  - finished
+  - forecastKinds
+  - grace
+  - group
+  - handled
+  - harmless
+  - has
+  - health
+  - healthTime
+  - hourly
+  - if
+  - ignored
+  - in
+  - is
+  - jobDriver
+  - kind
+  - kubeVersion
+  - label
+  - labels
+  - lacks
+  - latest
+  - lease
+  - logFormat
+  - managedJobs
+  - maxCreates
+  - maxCreatesPerLane
+  - maxDeletes
+  - maxRunningBackups
+  - message
+  - monthly
+  - name
+  - namespace
+  - namespaced
+  - namespaces
+  - not
+  - notifications
+  - onCreate
+  - onEdit
+  - onResume
+  - operator
+  - path
+  - ping
+  - pingFail
+  - plan
+  - plural
+  - podLogs
+  - pods
+  - program
+  - pushgateway
+  - references
+  - rejectedWrites
+  - releaseName
+  - remindAfter
+  - repository
+  - required
+  - restoreHistoryLimit
+  - retention
+  - retries
+  - revisions
+  - role
+  - running
+  - runs
+  - schedule
+  - selector
+  - set
+  - sinks
+  - snapshotPolicy
+  - snapshotSchedule
+  - started
+  - startingDeadlineSeconds
+  - status
+  - storageClass
+  - succeeded
+  - successes
+  - successfulHistoryLimit
+  - suspend
+  - target
+  - telemetry
+  - tenantHistory
+  - timeZone
+  - timeout
+  - type
+  - unless
+  - unusable
+  - urlEnv
+  - urlFile
+  - urls
+  - usesCronJob
+  - values
+  - version
+  - warnings
+  - weekly
+  - when
+  - within
+  - yearly
+  - zone
+coverage schema:
+  - = 1
+  - = exempt
+  - = no
+  - = protected
+  - = unknown
+  - = unprotected
+  - = yes
+  - backups
+  - claims
+  - column
+  - complete
+  - counts
+  - coverage
+  - data
+  - document
+  - file
+  - formatVersion
+  - group
+  - kind
+  - lastSuccess
+  - lastSuccessAgeSeconds
+  - line
+  - longestGapSeconds
+  - maxGapSeconds
+  - message
+  - missingSources
+  - name
+  - namespace
+  - now
+  - object
+  - place
+  - protects
+  - reason
+  - schedule
+  - source
+  - target
+  - unresolved
+  - volume
+log-line schema:
+  - = 2xx
+  - = 3xx
+  - = 429
+  - = 4xx
+  - = 5xx
+  - = DELETE
+  - = FinalizerDone
+  - = GET
+  - = HistoryLimit
+  - = LeftoverMark
+  - = PATCH
+  - = POST
+  - = Recorded
+  - = Replaced
+  - = Retention
+  - = SlotDue
+  - = StatusChanged
+  - = TimeToLive
+  - = Transition
+  - = WorkCounted
+  - = WorkDone
+  - = WorkDropped
+  - = WorkEnded
+  - = WorkStarted
+  - = WorkSurplus
+  - = WorkSuspended
+  - = annotate
+  - = apply
+  - = change
+  - = conflict
+  - = create
+  - = deferred
+  - = delete
+  - = deleting
+  - = diagnostic
+  - = done
+  - = empty
+  - = error
+  - = event
+  - = expired
+  - = failed
+  - = failing
+  - = finished
+  - = fired
+  - = foreign
+  - = healthy
+  - = held
+  - = info
+  - = invalid
+  - = message
+  - = none
+  - = note
+  - = observed
+  - = overdue
+  - = pending
+  - = release
+  - = releasing
+  - = running
+  - = skipped
+  - = started
+  - = stuck
+  - = succeeded
+  - = suspended
+  - = tick
+  - = true
+  - = unknown
+  - = unnecessary
+  - = unreadable
+  - = waiting
+  - = warn
+  - = warning
+  - answers
+  - apiVersion
+  - apply
+  - because
+  - changes
+  - code
+  - column
+  - complete
+  - completed
+  - count
+  - decide
+  - diagnostics
+  - document
+  - dryRun
+  - durationMs
+  - error
+  - exitCode
+  - failing
+  - file
+  - first
+  - fix
+  - group
+  - health
+  - index
+  - kind
+  - lag
+  - last
+  - lastCompleted
+  - lateSeconds
+  - level
+  - line
+  - message
+  - missed
+  - missedMinutes
+  - msg
+  - name
+  - namespace
+  - note
+  - notifications
+  - now
+  - object
+  - order
+  - orders
+  - outcome
+  - outcomes
+  - path
+  - pending
+  - place
+  - policy
+  - read
+  - reason
+  - requests
+  - retries
+  - schedule
+  - schedules
+  - seconds
+  - secondsBack
+  - sent
+  - severity
+  - shard
+  - slot
+  - state
+  - states
+  - throttled
+  - time
+  - total
+  - type
+  - verb
+  - verbs
+  - verdict
+  - verdicts
+  - version
+  - warning
+  - what
+  - why
+notification schema:
+  - = 1
+  - = deleted
+  - = failing
+  - = firing
+  - = healthy
+  - = invalid
+  - = muted
+  - = overdue
+  - = recovered
+  - = reminder
+  - = stuck
+  - = suspended
+  - = unknown
+  - = unrouted
+  - cause
+  - cluster
+  - count
+  - endedAt
+  - events
+  - flapping
+  - formatVersion
+  - group
+  - health
+  - index
+  - kind
+  - logTail
+  - logs
+  - message
+  - missed
+  - name
+  - namespace
+  - reason
+  - shard
+  - since
+  - status
+  - summary
+  - test
+  - time
+  - untracked
+  - warnings
+status schema:
+  - = 1
+  - = Failed
+  - = Passed
+  - = failed
+  - = failing
+  - = healthy
+  - = invalid
+  - = missed
+  - = overdue
+  - = running
+  - = skipped
+  - = stuck
+  - = succeeded
+  - = suspended
+  - = unknown
+  - activeRun
+  - apiVersion
+  - backup
+  - cause
+  - complete
+  - completedAt
+  - consecutiveFailures
+  - count
+  - counts
+  - durationSeconds
+  - firstCompletedAt
+  - formatVersion
+  - frozenUntil
+  - hasEnded
+  - health
+  - history
+  - isFailureCountLowerBound
+  - kind
+  - lastSlot
+  - lastSuccess
+  - lastSuccessAgeSeconds
+  - logTail
+  - logs
+  - manual
+  - message
+  - name
+  - namespace
+  - next
+  - now
+  - outcome
+  - reason
+  - restoreSeconds
+  - restoreTests
+  - result
+  - schedules
+  - series
+  - since
+  - slot
+  - slots
+  - slotsWithoutSuccess
+  - startedAt
+  - state
+  - successRate
+  - usualDurationSeconds
+  - verification
+  - warnings
+package:
+  - .bin.kubectl-minutehand = dist/minutehand.mjs
+  - .bin.minutehand = dist/minutehand.mjs
+  - .exports...types = ./dist/types/index.d.ts
+  - .exports...default = ./dist/index.cjs
+action inputs:
+  - .path.default = .
+  - ".base.default = "
+  - .fail-on.default = fires-now,cancels,invalid,never-fires,stops,unresolved
+  - .fetch.default = true
+  - ".renderer.default = "
+  - .statuses.default = none
+  - ".args.default = "
+  - .comment.default = true
+  - .comment-id.default = default
+  - .comment-author.default = github-actions[bot]
+  - .token.default = ${{ github.token }}
+  - ".reports.default = "
+action inputs in use:
+  - args
+  - base
+  - comment
+  - comment-author
+  - comment-id
+  - fail-on
+  - fetch
+  - path
+  - renderer
+  - reports
+  - statuses
+  - token
+action outputs:
+  - exit-code
+  - reports
+chart defaults:
+  - ".global.imageRegistry = "
+  - ".image.repository = "
+  - ".image.tag = "
+  - ".image.digest = "
+  - .image.pullPolicy = IfNotPresent
+  - .program.image = gcr.io/distroless/nodejs24-debian13:nonroot
+  - .program.exported = false
+  - .config.etcdDefragPolicy = manage
+  - .config.snapshotSchedule = manage
+  - .config.backupPlan = manage
+  - .config.cronJob = observe
+  - .config.jobDriver = observe
+  - .config.managedJobs = off
+  - .config.budgets.maxCreates = 200
+  - .config.budgets.maxDeletes = 500
+  - .config.budgets.cleanupTime = 40s
+  - .health.enabled = false
+  - .health.podLogs = false
+  - .tenants.enabled = false
+  - .notifications.type = slack
+  - ".notifications.alertAfter = "
+  - ".notifications.summary = "
+  - ".notifications.url = "
+  - ".notifications.existingSecret = "
+  - ".heartbeat.url = "
+  - ".heartbeat.existingSecret = "
+  - ".backups.bucket = "
+  - ".backups.claim = "
+  - .backups.storageImage = docker.io/rclone/rclone:1.75
+  - .backups.classes.postgres.type = postgres
+  - .backups.classes.postgres.image = docker.io/library/postgres:{version}
+  - .backups.classes.postgres.defaultVersion = 18
+  - .backups.classes.redis.type = redis
+  - .backups.classes.redis.image = docker.io/library/redis:{version}
+  - .backups.classes.redis.defaultVersion = 8
+  - .backups.classes.valkey.type = redis
+  - .backups.classes.valkey.image = docker.io/valkey/valkey:{version}
+  - .backups.classes.valkey.defaultVersion = 9
+  - .backups.classes.mongodb.type = mongodb
+  - .backups.classes.mongodb.image = docker.io/library/mongo:{version}
+  - .backups.classes.mongodb.defaultVersion = 8
+  - .backups.classes.pgvector.type = postgres
+  - .backups.classes.pgvector.image = docker.io/pgvector/pgvector:pg{version}
+  - .backups.classes.pgvector.defaultVersion = 18
+  - .backups.classes.postgis.type = postgres
+  - .backups.classes.postgis.image = ghcr.io/cloudnative-pg/postgis:{version}-3-standard-trixie
+  - .backups.classes.postgis.defaultVersion = 18
+  - .backups.classes.postgres-14.type = postgres
+  - .backups.classes.postgres-14.image = docker.io/library/postgres:14
+  - .backups.classes.postgres-15.type = postgres
+  - .backups.classes.postgres-15.image = docker.io/library/postgres:15
+  - .backups.classes.postgres-16.type = postgres
+  - .backups.classes.postgres-16.image = docker.io/library/postgres:16
+  - .backups.classes.postgres-17.type = postgres
+  - .backups.classes.postgres-17.image = docker.io/library/postgres:17
+  - .backups.classes.postgres-18.type = postgres
+  - .backups.classes.postgres-18.image = docker.io/library/postgres:18
+  - .backups.classes.redis-7.type = redis
+  - .backups.classes.redis-7.image = docker.io/library/redis:7.4
+  - .backups.classes.redis-8.type = redis
+  - .backups.classes.redis-8.image = docker.io/library/redis:8
+  - .backups.classes.valkey-9.type = redis
+  - .backups.classes.valkey-9.image = docker.io/valkey/valkey:9
+  - .backups.classes.mariadb.type = mariadb
+  - .backups.classes.mariadb.image = docker.io/library/mariadb:{newerVersion}
+  - .backups.classes.mariadb.defaultVersion = 11.4
+  - .backups.classes.mysql.type = mysql
+  - .backups.classes.mysql.image = docker.io/library/mysql:{newerVersion}
+  - .backups.classes.mysql.defaultVersion = 8.4
+  - .backups.classes.sqlite.type = sqlite
+  - .backups.classes.sqlite.image = docker.io/keinos/sqlite3:3.53.4
+  - ".backups.applications[].apiGroup = "
+  - .backups.applications[].apiGroup = acid.zalan.do
+  - .backups.applications[].apiGroup = apps
+  - .backups.applications[].apiGroup = k8s.mariadb.com
+  - .backups.applications[].apiGroup = postgres-operator.crunchydata.com
+  - .backups.applications[].apiGroup = postgresql.cnpg.io
+  - .backups.applications[].kind = Cluster
+  - .backups.applications[].kind = Deployment
+  - .backups.applications[].kind = MariaDB
+  - .backups.applications[].kind = PostgresCluster
+  - .backups.applications[].kind = Service
+  - .backups.applications[].kind = StatefulSet
+  - .backups.applications[].kind = postgresql
+  - .backups.applications[].resource = clusters
+  - .backups.applications[].resource = deployments
+  - .backups.applications[].resource = mariadbs
+  - .backups.applications[].resource = postgresclusters
+  - .backups.applications[].resource = postgresqls
+  - .backups.applications[].resource = services
+  - .backups.applications[].resource = statefulsets
+  - .deadlines.podSeconds = 50
+  - .deadlines.jobSeconds = 110
+  - .deadlines.startingSeconds = 90
+  - .shards = 1
+  - .suspend = false
+  - .resources.requests.cpu = 50m
+  - .resources.requests.memory = 96Mi
+  - .resources.limits.memory = 512Mi
+  - ".priorityClassName = "
+  - .serviceAccount.create = true
+  - .serviceAccount.name = minutehand-reconcile
+  - .rbac.create = true
+  - .rbac.aggregateToView = true
+  - .admissionPolicies.account = true
+  - .admissionPolicies.objects = false
+  - .crds.install = false
+  - .crds.groups[] = backups.cozystack.io
+  - .crds.groups[] = etcd-operator.cozystack.io
+  - .crds.groups[] = jobdriver.backups.cozystack.io
+  - .crds.groups[] = kopiur.home-operations.com
+  - .monitoring.prometheusRule.enabled = false
+  - .monitoring.dashboard.enabled = false
+  - .monitoring.dashboard.labels.grafana_dashboard = 1
+  - .monitoring.kubeStateMetrics.enabled = false
+  - .monitoring.kubeStateMetrics.namespace = monitoring
+  - .monitoring.kubeStateMetrics.serviceAccount = kube-state-metrics
+chart schema:
+  - = Always
+  - = IfNotPresent
+  - = Never
+  - = agent
+  - = alertmanager
+  - = auto
+  - = backupPlan
+  - = backups.cozystack.io
+  - = boolean
+  - = command
+  - = cronJob
+  - = discord
+  - = endpoint
+  - = etcd-operator.cozystack.io
+  - = etcdDefragPolicy
+  - = fail
+  - = false
+  - = integer
+  - = jobdriver.backups.cozystack.io
+  - = json
+  - = kopiur
+  - = kopiur.home-operations.com
+  - = kubernetes
+  - = list
+  - = location
+  - = manage
+  - = mariadb
+  - = minutehand-job-driver
+  - = minutehand-plan
+  - = mongodb
+  - = mysql
+  - = netresearch
+  - = ntfy
+  - = observe
+  - = off
+  - = on
+  - = operator
+  - = policy
+  - = postgres
+  - = redis
+  - = report
+  - = repository
+  - = robfig1-seconds
+  - = robfig3
+  - = safe
+  - = secret
+  - = slack
+  - = snapshotClass
+  - = snapshotSchedule
+  - = source
+  - = sqlite
+  - = storageClass
+  - = string
+  - = teams
+  - = telegram
+  - = text
+  - = true
+  - = webhook
+  - account
+  - active
+  - activeDeadlineSeconds
+  - admissionPolicies
+  - affinity
+  - age
+  - aggregateToView
+  - alertAfter
+  - allowedNamespaces
+  - annotations
+  - apiGroup
+  - apiVersions
+  - applications
+  - backup-class-crd
+  - backup-scripts
+  - backupClass
+  - backupPlan
+  - backups
+  - body
+  - bucket
+  - budget
+  - budgets
+  - caBundle
+  - charts
+  - claim
+  - claimLabels
+  - claimName
+  - claimSpec
+  - classes
+  - cleanupTime
+  - cluster
+  - concurrencyPolicy
+  - config
+  - configMap
+  - contains
+  - crds
+  - create
+  - cron
+  - cronJob
+  - daily
+  - dashboard
+  - database
+  - deadlines
+  - defaultVersion
+  - defaults
+  - dialect
+  - digest
+  - dst
+  - duration
+  - empty
+  - enabled
+  - entries
+  - env
+  - errors
+  - etcdDefragPolicy
+  - events
+  - excludeNamespaces
+  - existingSecret
+  - expires
+  - export
+  - exported
+  - expression
+  - expressions
+  - extraArgs
+  - failed
+  - failedHistoryLimit
+  - failureEvent
+  - failures
+  - fields
+  - finished
+  - forecastKinds
+  - global
+  - grace
+  - group
+  - groups
+  - handled
+  - handover
+  - harmless
+  - has
+  - health
+  - healthTime
+  - heartbeat
+  - hourly
+  - if
+  - ignored
+  - image
+  - imagePullSecrets
+  - imageRegistry
+  - in
+  - install
+  - is
+  - job-backup-strategy-crd
+  - jobBackupStrategy
+  - jobDriver
+  - jobSeconds
+  - key
+  - kind
+  - kubeStateMetrics
+  - kubeVersion
+  - label
+  - labels
+  - lacks
+  - latest
+  - limits
+  - logFormat
+  - managedJobs
+  - maxCreates
+  - maxCreatesPerLane
+  - maxDeletes
+  - maxRunningBackups
+  - message
+  - monitoring
+  - monthly
+  - name
+  - namespace
+  - namespaced
+  - namespaces
+  - nodeSelector
+  - not
+  - notifications
+  - objects
+  - onCreate
+  - onEdit
+  - onResume
+  - operator
+  - parameters
+  - path
+  - ping
+  - pingFail
+  - plan
+  - plural
+  - podAnnotations
+  - podLabels
+  - podLogs
+  - podSeconds
+  - pods
+  - priorityClassName
+  - program
+  - prometheusRule
+  - pullPolicy
+  - pushgateway
+  - rbac
+  - references
+  - rejectedWrites
+  - releaseName
+  - remindAfter
+  - repository
+  - requests
+  - required
+  - resource
+  - resources
+  - restoreHistoryLimit
+  - retention
+  - retries
+  - revisions
+  - role
+  - running
+  - runs
+  - schedule
+  - securityContext
+  - selector
+  - serviceAccount
+  - serviceAccountName
+  - set
+  - shards
+  - sinks
+  - snapshotPolicy
+  - snapshotSchedule
+  - started
+  - startingDeadlineSeconds
+  - startingSeconds
+  - status
+  - storageClass
+  - storageImage
+  - succeeded
+  - successes
+  - successfulHistoryLimit
+  - summary
+  - suspend
+  - tag
+  - target
+  - telemetry
+  - tenantHistory
+  - tenants
+  - timeZone
+  - timeout
+  - tolerations
+  - type
+  - unless
+  - unusable
+  - url
+  - urlEnv
+  - urlFile
+  - urls
+  - usesCronJob
+  - value
+  - valueFrom
+  - values
+  - version
+  - warnings
+  - weekly
+  - when
+  - within
+  - workStorageClass
+  - workVolume
+  - workloadNamespaces
+  - yearly
+  - zone
+codes:
+  - BuildFailed
+  - NamespaceCycle
+  - RevisionUnreadable
+  - FileUnreadable
+  - PathAbsent
+  - EmptyFolder
+  - FoldersPassed
+  - FileSkipped
+  - Unresolved
+  - LinkLeavesTree
+  - StateFolder
+  - InvalidEncoding
+  - InvalidYaml
+  - DuplicateKey
+  - UnknownAlias
+  - RecursiveAlias
+  - UnknownTag
+  - LimitExceeded
+  - NotAnObject
+  - TemplateSyntax
+  - EncryptedFile
+  - DuplicateObject
+  - ObsoleteVersion
+  - UnknownKind
+  - AmbiguousScalar
+  - ImpreciseNumber
+  - InvalidMetadata
+  - InvalidField
+  - UnknownField
+  - UnknownKey
+  - InvalidSchedule
+  - UnknownTimeZone
+  - UnsupportedSchedule
+  - NeverFires
+  - BrokenCommand
+  - DuplicateVariable
+  - NameTooLong
+  - InvalidTimestamp
+  - DeadlineBelowGrace
+  - DeadlineTooShort
+  - ShortTimeToLive
+  - UnknownManager
+  - EitherDayField
+  - KubernetesMayDiffer
+  - SlotsTooClose
+  - OtherScheduler
+  - SuspensionIgnored
+  - SecondsFieldFirst
+  - EveryMinute
+  - StepTooLarge
+  - DependsOnVersion
+  - MissingTimeZone
+  - ClockChange
+  - HiddenEntry
+  - HashWithoutNamespace
+  - MixedDayList
+  - MonthWithoutRun
+  - RunMovedAcrossNow
+  - ForbidWithoutDeadline
+  - LimitDropsRuns
+  - ForecastUnreadable
+  - EvidenceUnreadable
+  - HistoryUnavailable
+  - ConditionNotWritten
+  - FiresOften
+  - RuleBroken
+  - PolicyNotBound
+  - NameTaken
+  - AmbiguousDefault
+  - SlotGivenUp
+  - ReferentUnusable
+  - CannotStart
+  - TemplateFails
+  - RestoreHeld
+  - RestoreUnsupported
+  - RetentionBlocked
+  - BackupLostDatabase
+  - BackupNotRestored
+  - BackupShrank
+  - BackupWarning
+  - PlanGone
+  - NothingToStart
+  - RunStuck
+  - UnknownPhase
+  - AnchorInFuture
+  - Observed
+  - InvalidHandover
+  - NotEvaluated
+  - RunFailed
+  - ListUnreadable
+  - KindAbsent
+  - FieldNotDeclared
+  - ServerWarning
+  - NamespaceFallback
+  - Throttled
+  - BudgetExhausted
+  - WriteFailed
+  - ChangedMeanwhile
+  - NotificationFailed
+  - InternalError
+  - SelfCheckFailed
+  - StateUnusable
+  - StateLocked
+  - StateVersion
+  - StateDamaged
+  - ManifestGone
+  - Prunable
+  - Pruned
+  - FiresOnMerge
+  - RunsCancelled
+  - RunsPruned
+  - FiringsChanged
+  - StopsFiring
+  - UnsetVariable
+  - UnusedValue
+  - UnlistedFile
+  - MissingReference
+  - EncryptionRemoved
+  - DataOverwritten
+  - ObjectDeleted
+  - Unprotected
+  - InvalidTrailer
+  - ManyStarts
+  - InvalidConfig
+  - InvalidCapture
+  - CaptureVersion
+annotations:
+  - minutehand.dev/accept-size
+  - minutehand.dev/acknowledge
+  - minutehand.dev/active
+  - minutehand.dev/after
+  - minutehand.dev/after-result
+  - minutehand.dev/alert-after
+  - minutehand.dev/annotated-over
+  - minutehand.dev/artifact
+  - minutehand.dev/artifact-state
+  - minutehand.dev/backfill
+  - minutehand.dev/backoff
+  - minutehand.dev/backup
+  - minutehand.dev/build
+  - minutehand.dev/changed
+  - minutehand.dev/checked-backups
+  - minutehand.dev/chosen-backup
+  - minutehand.dev/concurrency-group
+  - minutehand.dev/concurrency-policy
+  - minutehand.dev/confirm-restore
+  - minutehand.dev/consecutive-failures
+  - minutehand.dev/contents
+  - minutehand.dev/cron
+  - minutehand.dev/data-bytes
+  - minutehand.dev/deleting
+  - minutehand.dev/dismiss-earlier-backups
+  - minutehand.dev/dst
+  - minutehand.dev/earlier-backups
+  - minutehand.dev/except
+  - minutehand.dev/failed-history-limit
+  - minutehand.dev/full-name
+  - minutehand.dev/gaps
+  - minutehand.dev/history
+  - minutehand.dev/imported
+  - minutehand.dev/job
+  - minutehand.dev/job-cause
+  - minutehand.dev/last-completed
+  - minutehand.dev/last-failure-time
+  - minutehand.dev/last-schedule-time
+  - minutehand.dev/last-successful-time
+  - minutehand.dev/managed-job
+  - minutehand.dev/manual
+  - minutehand.dev/manual-delete
+  - minutehand.dev/max-backup-gap
+  - minutehand.dev/max-duration
+  - minutehand.dev/moving
+  - minutehand.dev/mute
+  - minutehand.dev/next-slot
+  - minutehand.dev/notes
+  - minutehand.dev/notifications
+  - minutehand.dev/origin
+  - minutehand.dev/other-writer
+  - minutehand.dev/owner-uid
+  - minutehand.dev/pinned
+  - minutehand.dev/pinned-strategy
+  - minutehand.dev/record
+  - minutehand.dev/recovered
+  - minutehand.dev/restore-history-limit
+  - minutehand.dev/restored-at
+  - minutehand.dev/retention
+  - minutehand.dev/scheduler
+  - minutehand.dev/slot
+  - minutehand.dev/spec-hash
+  - minutehand.dev/starting-deadline-seconds
+  - minutehand.dev/storage-check
+  - minutehand.dev/successful-history-limit
+  - minutehand.dev/suspend
+  - minutehand.dev/unrecorded
+  - minutehand.dev/verification
+  - minutehand.dev/verify
+  - minutehand.dev/verify-check
+  - minutehand.dev/verify-parameters
+  - minutehand.dev/verify-queue
+  - minutehand.dev/verify-request
+  - minutehand.dev/warnings
+  - minutehand.dev/writer
+  - minutehand.dev/writer-name
+known keys:
+  - accept-size
+  - acknowledge
+  - active
+  - after
+  - after-result
+  - aggregate-to-applications
+  - alert-after
+  - annotated-over
+  - artifact
+  - artifact-state
+  - backfill
+  - backoff
+  - backup
+  - build
+  - changed
+  - checked-backups
+  - chosen-backup
+  - concurrency-group
+  - concurrency-policy
+  - confirm-restore
+  - consecutive-failures
+  - contents
+  - cron
+  - data-bytes
+  - deleting
+  - disk-advice
+  - dismiss-earlier-backups
+  - dst
+  - earlier-backups
+  - except
+  - failed-history-limit
+  - full-name
+  - gaps
+  - history
+  - imported
+  - job-cause
+  - last-completed
+  - last-failure-time
+  - last-manual-verify
+  - last-schedule-time
+  - last-successful-time
+  - managed-job
+  - manual
+  - manual-delete
+  - max-backup-gap
+  - max-duration
+  - moving
+  - mute
+  - next-slot
+  - notes
+  - notifications
+  - origin
+  - other-writer
+  - owner-uid
+  - passwd
+  - pinned
+  - pinned-strategy
+  - record
+  - recovered
+  - restore-history-limit
+  - restored-at
+  - retention
+  - scheduler
+  - slot
+  - spec-hash
+  - starting-deadline-seconds
+  - storage-check
+  - successful-history-limit
+  - suspend
+  - unrecorded
+  - verification
+  - verify
+  - verify-check
+  - verify-parameters
+  - verify-queue
+  - verify-request
+  - warnings
+  - writer
+  - writer-name
+alerts:
+  - MinutehandCronJobsHeld
+  - MinutehandOrderFailed
+  - MinutehandOrderUnfinished
+  - MinutehandRunUnfinished
+  - MinutehandScheduleBlocked
+  - MinutehandScheduleFailing
+  - MinutehandScheduleHeld
+  - MinutehandScheduleInvalid
+  - MinutehandScheduleNeverSucceeded
+  - MinutehandScheduleSuccessTooOld
+  - MinutehandScheduleSuspended
+  - MinutehandScheduleUnhealthy
+  - MinutehandSchedulesNotActedOn
+  - MinutehandSchedulesObserved
+  - MinutehandSlotsDeferred
+  - MinutehandSlotsExpired
+  - MinutehandTickFailing
+  - MinutehandTickLagging
+  - MinutehandTickMissedMinutes
+  - MinutehandTickMissing
+  - MinutehandTickNotCompleted
+  - MinutehandTickNotSucceeding
+  - MinutehandTickPartlyApplied
+  - MinutehandTickSlow
+  - MinutehandTickThrottled
+metrics:
+  - minutehand_backup_phase
+  - minutehand_backup_size_bytes
+  - minutehand_backup_taken_timestamp_seconds
+  - minutehand_changes
+  - minutehand_dev_scheduler
+  - minutehand_dev_suspend
+  - minutehand_health_state
+  - minutehand_intended_waits
+  - minutehand_order_completed_timestamp_seconds
+  - minutehand_order_created_timestamp_seconds
+  - minutehand_order_phase
+  - minutehand_order_started_timestamp_seconds
+  - minutehand_orders
+  - minutehand_requests
+  - minutehand_retries
+  - minutehand_schedule_active_run_info
+  - minutehand_schedule_annotated_failures
+  - minutehand_schedule_condition
+  - minutehand_schedule_consecutive_failures
+  - minutehand_schedule_created_timestamp_seconds
+  - minutehand_schedule_last_failure_timestamp_seconds
+  - minutehand_schedule_last_slot_timestamp_seconds
+  - minutehand_schedule_last_success_timestamp_seconds
+  - minutehand_schedule_next_slot_timestamp_seconds
+  - minutehand_schedule_suspended
+  - minutehand_schedules
+  - minutehand_slots_expired
+  - minutehand_tick_duration_seconds
+  - minutehand_tick_exit_code
+  - minutehand_tick_lag_seconds
+  - minutehand_tick_last_completed_timestamp_seconds
+  - minutehand_tick_missed_minutes

@@ -1,0 +1,323 @@
+coverage -f data.yaml:
+  - exit 0
+  - .complete boolean
+  - .counts.exempt number
+  - .counts.protected number
+  - .counts.unknown number
+  - .counts.unprotected number
+  - .data[]
+  - .data[].backups[]
+  - .data[].backups[].group string
+  - .data[].backups[].kind string
+  - .data[].backups[].lastSuccess null
+  - .data[].backups[].longestGapSeconds null
+  - .data[].backups[].longestGapSeconds number
+  - .data[].backups[].message string
+  - .data[].backups[].name string
+  - .data[].backups[].namespace string
+  - .data[].backups[].protects string
+  - .data[].claims[]
+  - .data[].claims[] string
+  - .data[].coverage string
+  - .data[].group string
+  - .data[].kind string
+  - .data[].lastSuccess null
+  - .data[].lastSuccessAgeSeconds null
+  - .data[].longestGapSeconds null
+  - .data[].longestGapSeconds number
+  - .data[].maxGapSeconds null
+  - .data[].maxGapSeconds number
+  - .data[].message string
+  - .data[].name string
+  - .data[].namespace string
+  - .data[].place.column number
+  - .data[].place.document number
+  - .data[].place.file string
+  - .data[].place.line number
+  - .data[].reason = BackedUp
+  - .data[].reason = BackupInactive
+  - .data[].reason = Exempt
+  - .data[].reason = NoBackup
+  - .formatVersion = 1
+  - .missingSources[]
+  - .missingSources[].place.column number
+  - .missingSources[].place.document number
+  - .missingSources[].place.file string
+  - .missingSources[].place.line number
+  - .missingSources[].schedule.group string
+  - .missingSources[].schedule.kind string
+  - .missingSources[].schedule.name string
+  - .missingSources[].schedule.namespace string
+  - .missingSources[].source.group string
+  - .missingSources[].source.kind string
+  - .missingSources[].source.name string
+  - .missingSources[].source.namespace string
+  - .now string
+  - .unresolved[]
+coverage --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - .complete boolean
+  - .counts.exempt number
+  - .counts.protected number
+  - .counts.unknown number
+  - .counts.unprotected number
+  - .data[]
+  - .data[].backups[]
+  - .data[].backups[].group string
+  - .data[].backups[].kind string
+  - .data[].backups[].lastSuccess null
+  - .data[].backups[].longestGapSeconds number
+  - .data[].backups[].message string
+  - .data[].backups[].name string
+  - .data[].backups[].namespace string
+  - .data[].backups[].protects string
+  - .data[].claims[]
+  - .data[].claims[] string
+  - .data[].coverage string
+  - .data[].group string
+  - .data[].kind string
+  - .data[].lastSuccess null
+  - .data[].lastSuccessAgeSeconds null
+  - .data[].longestGapSeconds number
+  - .data[].maxGapSeconds null
+  - .data[].message string
+  - .data[].name string
+  - .data[].namespace string
+  - .data[].reason = BackupUncertain
+  - .data[].volume string
+  - .formatVersion = 1
+  - .missingSources[]
+  - .now string
+  - .unresolved[]
+verify backup/sessions-29971680 -n shop --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - sends a write
+  - .application.group string
+  - .application.kind string
+  - .application.name string
+  - .checksum string
+  - .formatVersion = 1
+  - .name string
+  - .namespace string
+  - .phase string
+  - .plan string
+  - .sizeBytes number
+  - .strategy.group string
+  - .strategy.kind string
+  - .strategy.name string
+  - .takenAt string
+  - .uri string
+  - .verification.backup string
+  - .verification.completedAt string
+  - .verification.message null
+  - .verification.restoreSeconds number
+  - .verification.result string
+  - .verifyingSince string
+import backups --source BUCKET --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - sends a write
+  - .artifacts[]
+  - .artifacts[].application.group string
+  - .artifacts[].application.kind string
+  - .artifacts[].application.name string
+  - .artifacts[].imported boolean
+  - .artifacts[].name string
+  - .artifacts[].namespace string
+  - .artifacts[].plan string
+  - .artifacts[].sizeBytes number
+  - .artifacts[].state = imported
+  - .artifacts[].takenAt string
+  - .artifacts[].uri string
+  - .complete boolean
+  - .dryRun boolean
+  - .expiring null
+  - .formatVersion = 1
+  - .writers[]
+  - .writers[].application string
+  - .writers[].count number
+  - .writers[].firstTakenAt string
+  - .writers[].isConcurrent boolean
+  - .writers[].isThisCluster boolean
+  - .writers[].lastSizeBytes number
+  - .writers[].lastTakenAt string
+  - .writers[].name null
+  - .writers[].namespace string
+  - .writers[].writer string
+notify test --config sinks.yaml:
+  - exit 0
+  - requests /hook as itself
+  - .formatVersion = 1
+  - .sinks[]
+  - .sinks[].error null
+  - .sinks[].name string
+  - .sinks[].type string
+restore plan/orders backup/sessions-29971680 -n shop --yes --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - sends a write
+  - .dryRun boolean
+  - .formatVersion = 1
+  - .restores[]
+  - .restores[].backup.ageSeconds number
+  - .restores[].backup.name string
+  - .restores[].backup.sizeBytes number
+  - .restores[].backup.takenAt string
+  - .restores[].backup.writer null
+  - .restores[].backup.writerName null
+  - .restores[].candidates[]
+  - .restores[].namespace string
+  - .restores[].overwrites string
+  - .restores[].passedOver[]
+  - .restores[].plan string
+  - .restores[].restoreJob string
+  - .restores[].state = created
+  - .restores[].target.apiGroup string
+  - .restores[].target.kind string
+  - .restores[].target.name string
+restore --all -A --yes --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - sends a write
+  - .dryRun boolean
+  - .formatVersion = 1
+  - .restores[]
+  - .restores[].backup.ageSeconds number
+  - .restores[].backup.name string
+  - .restores[].backup.sizeBytes number
+  - .restores[].backup.takenAt string
+  - .restores[].backup.writer null
+  - .restores[].backup.writerName null
+  - .restores[].candidates[]
+  - .restores[].namespace string
+  - .restores[].overwrites string
+  - .restores[].passedOver[]
+  - .restores[].plan string
+  - .restores[].restoreJob string
+  - .restores[].showsLoss boolean
+  - .restores[].state = created
+  - .restores[].target.apiGroup string
+  - .restores[].target.kind string
+  - .restores[].target.name string
+restore --lost -A --yes --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - .dryRun boolean
+  - .formatVersion = 1
+  - .restores[]
+  - .restores[].backup null
+  - .restores[].candidates[]
+  - .restores[].message string
+  - .restores[].namespace string
+  - .restores[].passedOver[]
+  - .restores[].plan string
+  - .restores[].state = skipped
+download backup/sessions-29971680 --source BUCKET --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - creates sessions-29971680.rdb
+  - .backup.ageSeconds number
+  - .backup.name string
+  - .backup.sizeBytes number
+  - .backup.takenAt string
+  - .backup.writer null
+  - .backup.writerName null
+  - .candidates[]
+  - .file.decrypted boolean
+  - .file.load.command string
+  - .file.load.description string
+  - .file.path string
+  - .file.sizeBytes number
+  - .file.uri string
+  - .formatVersion = 1
+  - .namespace string
+  - .passedOver[]
+  - .plan string
+delete backup/sessions-29971680 -n shop --source BUCKET --yes --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - sends a write
+  - .backups[]
+  - .backups[].ageSeconds number
+  - .backups[].files[]
+  - .backups[].files[] string
+  - .backups[].lastGood boolean
+  - .backups[].name string
+  - .backups[].namespace string
+  - .backups[].plan string
+  - .backups[].sizeBytes number
+  - .backups[].state = deleted
+  - .backups[].takenAt string
+  - .backups[].uri string
+  - .backups[].writer null
+  - .backups[].writerName null
+  - .dryRun boolean
+  - .formatVersion = 1
+suspend -l app=dump -n shop --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - sends a write
+  - .failed[]
+  - .formatVersion = 1
+  - .schedules[]
+  - .schedules[].apiVersion string
+  - .schedules[].formatVersion = 1
+  - .schedules[].kind string
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].outcome string
+  - .schedules[].suspended boolean
+resume etcddefragpolicy monthly-full nightly -n vault-a --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - sends a write
+  - .failed[]
+  - .formatVersion = 1
+  - .schedules[]
+  - .schedules[].apiVersion string
+  - .schedules[].effect.counts.creates number
+  - .schedules[].effect.counts.deletes number
+  - .schedules[].effect.counts.events number
+  - .schedules[].effect.counts.schedules number
+  - .schedules[].effect.counts.statuses number
+  - .schedules[].effect.counts.unchanged number
+  - .schedules[].effect.counts.verdicts.observed number
+  - .schedules[].effect.diagnostics[]
+  - .schedules[].effect.diagnostics[].code = Observed
+  - .schedules[].effect.diagnostics[].fix string
+  - .schedules[].effect.diagnostics[].object.group string
+  - .schedules[].effect.diagnostics[].object.kind string
+  - .schedules[].effect.diagnostics[].object.name string
+  - .schedules[].effect.diagnostics[].object.namespace string
+  - .schedules[].effect.diagnostics[].path[]
+  - .schedules[].effect.diagnostics[].path[] string
+  - .schedules[].effect.diagnostics[].severity string
+  - .schedules[].effect.diagnostics[].what string
+  - .schedules[].effect.formatVersion = 1
+  - .schedules[].effect.graceSeconds number
+  - .schedules[].effect.now string
+  - .schedules[].effect.schedules[]
+  - .schedules[].effect.schedules[].apiVersion string
+  - .schedules[].effect.schedules[].changes[]
+  - .schedules[].effect.schedules[].kind string
+  - .schedules[].effect.schedules[].name string
+  - .schedules[].effect.schedules[].namespace string
+  - .schedules[].effect.schedules[].resourceVersion string
+  - .schedules[].effect.schedules[].uid string
+  - .schedules[].effect.schedules[].verdict.actor string
+  - .schedules[].effect.schedules[].verdict.code = observed
+  - .schedules[].effect.schedules[].verdict.foreseen.code = fired
+  - .schedules[].effect.schedules[].verdict.foreseen.lateSeconds number
+  - .schedules[].effect.schedules[].verdict.foreseen.next string
+  - .schedules[].effect.schedules[].verdict.foreseen.runs[]
+  - .schedules[].effect.schedules[].verdict.foreseen.runs[] string
+  - .schedules[].effect.schedules[].verdict.foreseen.slot string
+  - .schedules[].effect.schedules[].verdict.next null
+  - .schedules[].formatVersion = 1
+  - .schedules[].kind string
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].outcome string
+  - .schedules[].suspended boolean

@@ -1,0 +1,1 @@
+notifications: { type: webhook, url: https://given.example/hook, body: { text: given-body } }

@@ -1,0 +1,1 @@
+backups: { bucket: "", claim: given-claim, classes: { sqlite: null } }
