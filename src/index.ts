@@ -245,10 +245,10 @@ export function createMinutehand(options: MinutehandOptions = {}) {
     /** Runs a schedule once, now. */
     run: (store: StoreRef, name: string, options: Abortable<SingleRunOptions> = {}) =>
       onStore(store, options, (call) => runSchedule(call, name)),
-    /** Creates a RestoreJob for the named Backup. */
+    /** Creates a RestoreJob for the named Backup. On a cluster, it first waits for an undo Backup of the target. */
     restore: (store: StoreRef, backup: string, options: Abortable<RestoreOptions> = {}) =>
       onStore(store, options, (call) => restore(call, backup)),
-    /** Chooses a Backup for each Plan and creates the RestoreJobs, without asking. `dryRun` shows the choice. */
+    /** Chooses a Backup for each Plan, and restores it as `restore` does, without asking. `dryRun` shows the choice. */
     restoreMany: (store: StoreRef, which: RestoreSubjects, options: Abortable<RestoreManyOptions> = {}) =>
       onStore(store, options, (call) => restoreMany(call, which)),
     /** Requests a restore test of the named Backup. */

@@ -55,7 +55,7 @@ async function upgradedSite(release: string, skip: TestContext['skip']) {
       await sql('create table if not exists later as select 1');
       await redis('mset', 'stray', '1', 'user:1', 'changed');
       for (const name of ['orders', 'sessions'])
-        await site.minutehand(`run restorejob --backup ${name}-${slots[index]}`);
+        await site.minutehand(`restore backup/${name}-${slots[index]} --yes --without-undo`);
       expect(await site.work()).toEqual([]);
       expect(await sql('select * from orders order by id')).toBe(rows);
       expect(await sql(`select to_regclass('later') is not null`)).toBe(kept ? 't' : 'f');

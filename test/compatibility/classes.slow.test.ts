@@ -26,7 +26,7 @@ async function restored(restores: string[]) {
   for (const lines of Map.groupBy(restores, isLedger).values()) {
     for (const line of lines)
       await shop.site.minutehand(
-        `run restorejob --backup ${line}${isLedger(line) ? ' --parameter discardExcluded=true' : ''}`,
+        `restore backup/${line}${isLedger(line) ? ' --parameter discardExcluded=true' : ''} --yes --without-undo`,
       );
     expect(await shop.site.work()).toEqual([]);
   }

@@ -94,7 +94,7 @@ async function measureAll(
   for (const line of [
     'explain plan/app-0',
     'get backups --plan app-0',
-    `run restorejob --dry-run=server --backup ${backup}`,
+    `restore backup/${backup} --dry-run=server`,
   ])
     results.push(await measure(line, `${line} -n ${NAMESPACE}`));
   await seed(

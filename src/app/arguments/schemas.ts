@@ -155,7 +155,14 @@ const diff = {
 };
 const write = { ...common, dryRun: z.enum(['client', 'server']) };
 const run = { ...write, despiteRunning: boolean };
-const restore = { ...run, target: string, name: string, waitSeconds: number, parameters };
+const restore = {
+  ...run,
+  target: string,
+  name: string,
+  waitSeconds: number,
+  parameters,
+  backupFirst: boolean,
+};
 const follow = { follow: boolean, container: string, onLines: callback };
 const named = { store, name: string };
 
@@ -185,7 +192,7 @@ export const SIGNATURES = {
   restore: [named, restore],
   restoreMany: [
     { store, names: restoreSubjects },
-    { ...restore, before: date, writer: string, backupFirst: boolean },
+    { ...restore, before: date, writer: string },
   ],
   verify: [named, { ...write, waitSeconds: number, parameters }],
   importBackups: [

@@ -3,7 +3,7 @@ import { type Call, prepareStore, type Session } from '#app/load/session.ts';
 import { type Optional, toInstant } from '#app/options.ts';
 import { invalidOptions, notice, type ResultStatus, type UseCaseResult } from '#app/result.ts';
 import type { ChoiceFilter } from '#backups/restore/restore-choice.ts';
-import { findTargetPlan } from './restore/backup-first.ts';
+import { backsUpByDefault } from './restore/backup-first.ts';
 import type { RestoreDocument, RestoreRow } from './restore/document.ts';
 import { checkRestoreOptions, type RestoreOptions, withRestoreSession } from './restore/request.ts';
 import { parseSubjects, type RestoreSubjects, type Subjects, selectBackups } from './restore/select.ts';
@@ -23,14 +23,12 @@ export type RestoreManyOptions = RestoreOptions &
     before: Date;
     /** Chooses among the Backups of the cluster with this ID. */
     writer: string;
-    /** Backs up each target with its own Plan, and restores only those for which that succeeds. */
-    backupFirst: boolean;
   }>;
 
 /** The person who runs the command. The library has none. */
 export interface Reviewer {
   readonly show: (rows: readonly RestoreRow[], cluster: string | undefined) => void;
-  /** Asks whether to back up first. Undefined if that is already decided. */
+  /** Asks whether to back up first. Undefined if the default answer applies. */
   readonly offerBackup: (() => Promise<boolean>) | undefined;
   readonly approve: (count: number) => Promise<boolean>;
 }
@@ -75,24 +73,29 @@ function countPlanned(restores: readonly Restore[]): number {
   return restores.filter(({ row }) => row.state === 'planned').length;
 }
 
-async function canBackUpAny(session: Session, restores: readonly Restore[]): Promise<boolean> {
-  if (session.ref.kind !== 'cluster') return false;
-  for (const { request } of restores)
-    if (request && typeof (await findTargetPlan(session, request)) !== 'string') return true;
-  return false;
+const UNCHECKED =
+  'without an undo Backup, `lost` restores unchecked: if an application has survived, its newer data is overwritten';
+
+function planUndos(session: Session, restores: readonly Restore[]): Promise<readonly Restore[]> {
+  return inTurn(restores, (one) => planUndo(session, one));
 }
 
-/** Returns the restores to run, or undefined if the person declines. */
-async function review(
+/** Plans the undo Backups. Also returns the question, if a person decides on them after the preview. */
+async function withDefaultUndo(
   session: Session,
   restores: readonly Restore[],
-  { offerBackup, approve }: Reviewer,
-): Promise<readonly Restore[] | undefined> {
-  announceNotices(session);
-  const wantsBackup = offerBackup && (await canBackUpAny(session, restores)) && (await offerBackup());
-  const final = wantsBackup ? await inTurn(restores, (one) => planUndo(session, one)) : restores;
-  announceNotices(session);
-  return (await approve(countPlanned(final))) ? final : undefined;
+  { backupFirst, dryRun }: RestoreOptions,
+  reviewer: Reviewer | undefined,
+): Promise<{ prepared: readonly Restore[]; offerBackup?: Reviewer['offerBackup'] }> {
+  const requests = restores.flatMap(({ request }) => request ?? []);
+  if (!(backupFirst ?? (await backsUpByDefault(session, requests)))) return { prepared: restores };
+  const offerBackup = backupFirst || dryRun ? undefined : reviewer?.offerBackup;
+  return offerBackup ? { prepared: restores, offerBackup } : { prepared: await planUndos(session, restores) };
+}
+
+function warnIfUnchecked({ notices }: Session, restores: readonly Restore[]): void {
+  if (restores.some(({ isPresumedLost, undoPlan }) => isPresumedLost && !undoPlan))
+    notices.push(notice(UNCHECKED, 'warning'));
 }
 
 /** The undo Backups run at the same time, and each restore starts as soon as its own is taken. */
@@ -118,8 +121,6 @@ function statusOf(all: readonly RestoreRow[], { dryRun, waitSeconds }: RestoreOp
 
 const MUST_CHOOSE =
   'nothing was restored, because you must choose: add one candidate to the command as backup/NAME, or narrow the choice with `before` or `writer`';
-const VOLUME_WARNING =
-  'Minutehand cannot see whether a volume has survived; if one has, the restore overwrites its newer data';
 
 /** Chooses a Backup for each Plan, and creates the RestoreJobs. It creates none while any choice is open. */
 export async function restoreMany(
@@ -132,8 +133,6 @@ export async function restoreMany(
   const subjects = parseSubjects(which);
   checkSubjects(subjects, options);
   checkRestoreOptions(call);
-  if (options.backupFirst && call.ref.kind !== 'cluster' && !dryRun)
-    throw invalidOptions('`backupFirst` waits for a backup, so it needs a cluster');
   const filter = filterOf(options);
   const result = (status: ResultStatus, restores: readonly Restore[]): UseCaseResult<RestoreDocument> => ({
     status,
@@ -146,16 +145,20 @@ export async function restoreMany(
       notices.push(notice('`before` is in the future, so it leaves out no Backup', 'warning'));
     const selected = await selectBackups(session, subjects, filter);
     const checked = await inTurn(selected, (one) => checkSelection(session, one, options));
-    const prepared = options.backupFirst ? await inTurn(checked, (one) => planUndo(session, one)) : checked;
+    const { prepared, offerBackup } = await withDefaultUndo(session, checked, options, reviewer);
     reviewer?.show(rowsOf(prepared), clusterName(session));
     if (prepared.some(({ row }) => row.state === 'undecided')) {
       notices.push(notice(MUST_CHOOSE, 'error'));
       return result('failed', prepared);
     }
-    const hasWork = countPlanned(prepared) > 0;
-    if (hasWork && subjects.plans === 'lost') notices.push(notice(VOLUME_WARNING, 'warning'));
-    const approved = reviewer && hasWork && !dryRun ? await review(session, prepared, reviewer) : prepared;
-    if (approved === undefined) return result('failed', prepared);
+    if (offerBackup) announceNotices(session);
+    const approved = (await offerBackup?.()) ? await planUndos(session, prepared) : prepared;
+    warnIfUnchecked(session, approved);
+    const count = countPlanned(approved);
+    if (reviewer && count > 0 && !dryRun) {
+      announceNotices(session);
+      if (!(await reviewer.approve(count))) return result('failed', prepared);
+    }
 
     const started = await startAll(session, approved, options);
     const followed = await Promise.all(started.map((one) => followRestore(session, one, options)));

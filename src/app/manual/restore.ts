@@ -1,10 +1,10 @@
 import { type Call, prepareStore, type Session } from '#app/load/session.ts';
 import { warnOutsideContext } from '#app/query/object-ref.ts';
-import { notice, rejected, type UseCaseResult } from '#app/result.ts';
+import { MinutehandError, notice, rejected, type UseCaseResult } from '#app/result.ts';
 import { orderPhase } from '#backups/api/order-phase.ts';
-import { referenceText } from '#backups/api/reference.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { findReadyBackup } from './find-backup.ts';
+import { backsUpByDefault, backUpTarget, findTargetPlan } from './restore/backup-first.ts';
 import {
   checkRestoreOptions,
   prepareRestore,
@@ -12,44 +12,47 @@ import {
   type RestoreRequest,
   withRestoreSession,
 } from './restore/request.ts';
-import { assertMayStart, awaitRestore, createRestoreJob } from './restore/submit.ts';
-import { announceNotices } from './wait.ts';
+import { assertMayStart, assertMayStillStart, awaitRestore, createRestoreJob } from './restore/submit.ts';
 
-export type RestoreResult = UseCaseResult<KubeObject> & Pick<RestoreRequest, 'overwrites'>;
+const WITHOUT_UNDO = 'to restore without an undo Backup, set `backupFirst` to false';
 
-/** Asks a person before a restore into a namespace that only the search for the Backup has chosen. */
-async function confirmNamespace(
+/** Takes the undo Backup, and names it in a notice. Throws if the restore could not be undone. */
+async function backUpFirst(
   session: Session,
-  { backup: { key }, target }: RestoreRequest,
+  request: RestoreRequest,
+  options: RestoreOptions,
 ): Promise<void> {
-  const { ports, options, store, ref } = session;
-  const isChosen = key.namespace === (options.namespace ?? store.contextNamespace ?? 'default');
-  if (isChosen || options.allNamespaces || options.dryRun || ref.kind !== 'cluster' || !ports.confirm) return;
-  announceNotices(session);
-  const question = `Overwrite ${referenceText(target)} in namespace ${key.namespace} with Backup ${key.name}?`;
-  if (!(await ports.confirm(question)))
-    throw rejected('nothing was restored; choose the namespace with `namespace`');
+  try {
+    const plan = await findTargetPlan(session, request);
+    if (typeof plan === 'string') throw rejected(plan);
+    const { undo } = await backUpTarget(session, request, plan, options);
+    if (undo.backup) session.notices.push(notice(`the undo Backup ${undo.backup} has the previous data`));
+  } catch (error) {
+    throw error instanceof MinutehandError ? rejected(`${error.message}; ${WITHOUT_UNDO}`) : error;
+  }
+  await assertMayStillStart(session, request, options);
 }
 
-/** Creates a RestoreJob for a Backup that is Ready. */
-export async function restore(call: Call<RestoreOptions>, backupName: string): Promise<RestoreResult> {
+/** Creates a RestoreJob for a Backup that is Ready. Only the library calls this. */
+export async function restore(
+  call: Call<RestoreOptions>,
+  backupName: string,
+): Promise<UseCaseResult<KubeObject>> {
   const { options } = call;
   const isAwaited = options.waitSeconds !== undefined;
   checkRestoreOptions(call);
-  return withRestoreSession(call, async (session): Promise<RestoreResult> => {
+  return withRestoreSession(call, async (session): Promise<UseCaseResult<KubeObject>> => {
     const backup = await findReadyBackup(session, backupName);
     warnOutsideContext(session, backup.key);
     const request = await prepareRestore(session, backup, options);
-    await confirmNamespace(session, request);
     if (options.dryRun !== 'client') await prepareStore(session);
     await assertMayStart(session, request, options);
-    if (isAwaited) {
-      session.notices.push(notice(`the restore overwrites ${request.overwrites}`));
-      announceNotices(session);
-    }
+    if (options.backupFirst ?? (await backsUpByDefault(session, [request])))
+      await backUpFirst(session, request, options);
+    if (isAwaited) session.notices.push(notice(`the restore overwrites ${request.overwrites}`));
     await createRestoreJob(session, request);
     const latest = await awaitRestore(session, request, options);
     const status = isAwaited && orderPhase(latest) !== 'succeeded' ? 'partial' : 'complete';
-    return { status, diagnostics: [], overwrites: request.overwrites, document: () => latest };
+    return { status, diagnostics: [], document: () => latest };
   });
 }

@@ -1,10 +1,10 @@
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import { slotFromMinuteName } from '#core/kind/run-fields.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
-import type { Instant } from '#core/time/instant.ts';
+import { type Instant, instant } from '#core/time/instant.ts';
 import { YEAR } from '#core/time/units.ts';
 import { BACKFILL_ANNOTATION } from './annotations.ts';
-import type { ReadyBackup } from './plan-backups.ts';
 import { PLAN } from './resources.ts';
 
 /** The slot of a BackupJob that a Plan's scheduler created. Undefined if a user asked for the BackupJob. */
@@ -16,10 +16,16 @@ export function scheduledSlotOf(backupJob: KubeObject): Instant | undefined {
 }
 
 /**
- * Whether the Backup is named after a slot, in minutes since 1970. Only its name survives an import, which may add
+ * The slot after which the Backup is named, in minutes since 1970. Only its name survives an import, which may add
  * the start of a uid. A date such as 20261231 would be a slot many years ago.
  */
-export function isScheduledBackup({ key, takenAt }: ReadyBackup): boolean {
+export function slotOfBackup({ key, takenAt }: RestorePoint): Instant | undefined {
   const minutes = /-(\d{8})(\.[0-9a-f]{8})?$/.exec(key.name)?.[1];
-  return minutes !== undefined && takenAt - Number(minutes) * 60 < 5 * YEAR;
+  if (minutes === undefined || takenAt === undefined) return undefined;
+  const slot = instant(Number(minutes) * 60);
+  return takenAt - slot < 5 * YEAR ? slot : undefined;
+}
+
+export function isScheduledBackup(backup: RestorePoint): boolean {
+  return slotOfBackup(backup) !== undefined;
 }

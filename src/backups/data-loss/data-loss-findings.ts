@@ -3,6 +3,7 @@
 import type { ReadyBackup } from '#backups/api/plan-backups.ts';
 import { type Application, applicationIn, isService, referenceText } from '#backups/api/reference.ts';
 import { parametersForMove, targetArgument } from '#backups/restore/moved-application.ts';
+import { survivalOf } from '#backups/restore/survival.ts';
 import type { Judgement } from '#backups/retention/verdict.ts';
 import { isRecovered } from '#backups/storage/origin.ts';
 import type { Finding } from '#core/kind/kind.ts';
@@ -11,7 +12,6 @@ import { shell } from '#core/text/shell-quote.ts';
 import { sizeText } from '#core/text/size-text.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { DataLoss } from './data-losses.ts';
-import { hasGrown } from './sizes.ts';
 import { halvedTables, halvingText, talliesOf } from './tallies.ts';
 
 const CODES = {
@@ -66,7 +66,7 @@ function lossText({ kind, last, renamedTo }: DataLoss, losses: readonly DataLoss
 function flagsAfterRename(last: ReadyBackup, target: Application): string {
   const parameters = Object.entries(parametersForMove(last, target));
   const parameterFlags = parameters.map((pair) => shell` --parameter ${pair.join('=')}`).join('');
-  return `${shell` --target ${targetArgument(target)}`}${parameterFlags} --backup-first`;
+  return `${shell` --target ${targetArgument(target)}`}${parameterFlags}`;
 }
 
 /** Whether half of the database's tables have lost most of their rows, however few those tables are. */
@@ -94,7 +94,7 @@ function databasesToRestore(losses: readonly DataLoss[]): readonly string[] {
 
 function restoreCommand({ kind, last, renamedTo }: DataLoss, databases: readonly string[]): string {
   const { key, contents } = last;
-  if (kind === 'rebuild') return shell`minutehand restore --lost -n ${key.namespace} --backup-first`;
+  if (kind === 'rebuild') return shell`minutehand restore --lost -n ${key.namespace}`;
   const command = shell`minutehand restore backup/${key.name} -n ${key.namespace}`;
   if (renamedTo) return command + flagsAfterRename(last, renamedTo);
   if (databases.length === 0 || databases.length === contents?.databases?.length) return command;
@@ -117,7 +117,7 @@ function adviceFor(loss: DataLoss, losses: readonly DataLoss[]): string {
   const { kind, last, isOpen, wasRestored } = loss;
   const { plan, key, takenAt, application } = last;
   const backUp = shell`minutehand run plan/${plan} -n ${key.namespace}`;
-  if (wasRestored) return `it has been restored, so take a new backup: ${backUp}`;
+  if (wasRestored && isOpen) return `it has been restored, so take a new backup: ${backUp}`;
   const accept = acceptAdvice(takenAt);
   if (!isOpen) return `to let the Backup expire, ${accept}`;
   if (kind === 'rebuild' && isService(application))
@@ -129,29 +129,36 @@ function adviceFor(loss: DataLoss, losses: readonly DataLoss[]): string {
   return `run ${restoreCommand(loss, databases)}, or ${accept}`;
 }
 
-/** `restore --lost` stops if its undo Backup has more data than the imported one, so the advice must not lead there again. */
+/** `restore --lost` stops unless its undo Backup shows a loss, so the advice must not lead there again. */
 function survivalTexts({ kind, last }: DataLoss, { verdicts }: Judgement): Partial<Finding> {
   if (kind !== 'rebuild') return {};
   const own = verdicts.filter(({ backup }) => !backup.imported && !isRecovered(backup));
   const undo = own.findIndex(({ verdict }) => verdict === 'undo');
-  const sinceUndo = own.slice(0, undo + 1);
-  if (undo < 0 || !sinceUndo.every(({ backup }) => hasGrown(backup, last))) return {};
-  const restore = shell`minutehand restore backup/${last.key.name} -n ${last.key.namespace}`;
+  const found = new Set(own.slice(0, undo + 1).map(({ backup }) => survivalOf(last, backup).verdict));
+  if (undo < 0 || found.has('lost')) return {};
+  const { name, namespace } = last.key;
+  const restore = shell`minutehand restore backup/${name} -n ${namespace}`;
+  const accept = acceptAdvice(last.takenAt);
+  if (found.has('shrunk')) return { fix: `run ${restore}, or ${accept}` };
+  if (found.has('unknown'))
+    return { fix: `check its data; if it is complete, ${accept}; otherwise run ${restore}` };
   return {
-    what: `the application has probably survived: it has more data than the imported Backup ${last.key.name}`,
-    fix: `${acceptAdvice(last.takenAt)}, or run ${restore}`,
+    what: `the application has probably survived: no table has lost most of its rows since the imported Backup ${name}`,
+    fix: `${accept}, or run ${restore}`,
   };
 }
 
 function isReported(
-  { kind, last, isOpen, isSevere, wasRestored }: DataLoss,
+  { kind, last, isOpen, isSevere, wasLatestRestored }: DataLoss,
   { verdicts }: Judgement,
 ): boolean {
   // An upgrade raises no alarm about an import of an earlier release.
   if (kind === 'rebuild') return isOpen && isRecovered(last);
   if (isOpen) return true;
   return (
-    isSevere && !wasRestored && verdicts.some((one) => one.backup === last && one.keptFor.includes('loss'))
+    isSevere &&
+    !wasLatestRestored &&
+    verdicts.some((one) => one.backup === last && one.keptFor.includes('loss'))
   );
 }
 

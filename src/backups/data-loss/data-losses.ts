@@ -9,9 +9,10 @@ import { concurrentWriters } from '#backups/storage/writers.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { DAY } from '#core/time/units.ts';
 import { type Acceptance, COMPARISONS, type Comparison } from './comparisons.ts';
+import { type PlanHistory, type RestoreState, restoreStateOf } from './restored-losses.ts';
 import type { Halving } from './tallies.ts';
 
-export interface DataLoss {
+export interface DataLoss extends RestoreState {
   readonly kind: 'size' | 'database' | 'rows' | 'rebuild';
   /** The name of the database that is gone, or that has lost rows. */
   readonly database?: string | undefined;
@@ -29,14 +30,14 @@ export interface DataLoss {
   readonly affected: readonly ReadyBackup[];
   /** Whether the application may still lack the data. */
   readonly isOpen: boolean;
-  /** Whether the user has restored the data from before the loss. */
-  readonly wasRestored: boolean;
   /** The application that lacks the data, if `last` is of an earlier application of the Plan. */
   readonly renamedTo?: Application;
 }
 
 export interface LossContext extends Acceptance {
   readonly restores: readonly PastRestore[];
+  /** Called only for a loss. */
+  readonly twins: () => readonly PlanHistory[];
   readonly now: Instant;
 }
 
@@ -49,20 +50,7 @@ export function hasLapsed({ isSevere, recovery }: DataLoss, now: Instant): boole
 
 /** Whether the Backups on both sides of the loss must stay. */
 export function isProtecting(loss: DataLoss, now: Instant): boolean {
-  return loss.isOpen || !(loss.wasRestored || hasLapsed(loss, now));
-}
-
-/** Whether all that was lost has been restored, and no Backup has lacked it since. */
-function isRestored(
-  { last, database, affected }: Pick<DataLoss, 'last' | 'database' | 'affected'>,
-  restores: readonly PastRestore[],
-): boolean {
-  const since = (backup: ReadyBackup | undefined): readonly PastRestore[] =>
-    restores.filter(
-      (one) => !one.hasFailed && one.backup === last.key.name && one.startedAt >= (backup?.takenAt ?? 0),
-    );
-  const lost = database === undefined ? last.contents?.databases : [database];
-  return since(affected[0]).length > 0 && firstCompleteRestore(since(affected.at(-1)), lost) !== undefined;
+  return loss.isOpen || !(loss.wasLatestRestored || hasLapsed(loss, now));
 }
 
 /** Finds each Backup whose successor lacks something. The loss is open until a later Backup has that again. */
@@ -80,11 +68,9 @@ export function lossesBy(
       const recovery = compared.slice(0, index).findLast(isRegainedBy);
       const isOpen = recovery === undefined;
       const affected = backups.slice(isOpen ? 0 : backups.indexOf(recovery) + 1, backups.indexOf(last));
-      const wasRestored = isRestored(
-        { ...what, last, affected: affected.filter(appliesTo) },
-        context.restores,
-      );
-      return { ...what, last, first, recovery, isRegainedBy, affected, isOpen, wasRestored };
+      const loss = { ...what, last, first, recovery, isRegainedBy, affected, isOpen };
+      const histories = [{ backups, restores: context.restores }, ...context.twins()];
+      return { ...loss, ...restoreStateOf({ ...loss, affected: affected.filter(appliesTo) }, histories) };
     });
   });
 }
@@ -129,7 +115,17 @@ function rebuildLosses(backups: readonly ReadyBackup[], context: LossContext): r
   const restoredAt = restore?.startedAt ?? Infinity;
   const affected = withoutUndo(backups).filter((one) => !inherited.has(one) && one.takenAt <= restoredAt);
   const isOpen = restore === undefined;
-  return [{ kind: 'rebuild', isSevere: false, last, affected, isOpen, wasRestored: !isOpen }];
+  return [
+    {
+      kind: 'rebuild',
+      isSevere: false,
+      last,
+      affected,
+      isOpen,
+      wasRestored: !isOpen,
+      wasLatestRestored: !isOpen,
+    },
+  ];
 }
 
 /** The Backups without which the imported ones would be misjudged. */

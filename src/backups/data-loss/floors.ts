@@ -8,6 +8,7 @@ import * as z from 'zod/mini';
 import { FLOORS_ANNOTATION } from '#backups/api/annotations.ts';
 import type { ReadyBackup } from '#backups/api/plan-backups.ts';
 import type { PastRestore } from '#backups/restore/past-restores.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import { lacksDatabase } from '#backups/storage/contents.ts';
 import { memoized } from '#core/object/memoized.ts';
 import { parseJson } from '#core/object/parse-json.ts';
@@ -63,9 +64,18 @@ function lowerOf(a: Tally, b: Tally): Tally {
  * taken before the earlier one was imported.
  */
 export function floorsBetween(earlier: ReadyBackup, later: ReadyBackup): ReadonlyMap<string, Tally> {
-  const floors = new Map(talliesOf(earlier));
   const stored = storedLowPoints(later);
-  for (const { database, tally } of stored.length > 0 ? stored : lowPointsUpTo(earlier)) {
+  return stored.length > 0 ? loweredTo(stored, earlier) : floorsUpTo(earlier);
+}
+
+/** The floor of each database in the eight days up to this Backup, whatever came later. */
+export function floorsUpTo(backup: RestorePoint): ReadonlyMap<string, Tally> {
+  return loweredTo(backup.takenAt === undefined ? [] : lowPointsUpTo(backup as ReadyBackup), backup);
+}
+
+function loweredTo(points: readonly LowPoint[], backup: RestorePoint): ReadonlyMap<string, Tally> {
+  const floors = new Map(talliesOf(backup));
+  for (const { database, tally } of points) {
     const floor = floors.get(database);
     if (floor !== undefined) floors.set(database, lowerOf(floor, tally));
   }

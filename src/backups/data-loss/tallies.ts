@@ -4,7 +4,6 @@
  */
 
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
-import { lacksDatabase } from '#backups/storage/contents.ts';
 import { memoized } from '#core/object/memoized.ts';
 
 /** The rounded rows of each table that has any, largest first. Without names, a renamed table changes nothing. */
@@ -78,24 +77,4 @@ export function halvingOf(earlier: Tally, later: Tally): Halving | undefined {
 export function halvingText({ halved, tables }: Halving, database: string | undefined): string {
   const place = database === undefined ? '' : ` in the database ${database}`;
   return `${halved} of the ${tables} tables with data${place} lost most of their rows`;
-}
-
-export interface TallyComparison {
-  /** The databases with a dip or a loss. One that the later Backup lacks altogether is not among them. */
-  readonly halvings: ReadonlyMap<string, Halving>;
-  /** Whether both Backups have the tallies that it takes. If not, the absence of a halving proves nothing. */
-  readonly isComplete: boolean;
-}
-
-/** Compares each database of one Backup with the same database in another, without regard to any other Backup. */
-export function compareTallies(earlier: RestorePoint, later: RestorePoint): TallyComparison {
-  const halvings = new Map<string, Halving>();
-  let isComplete = isFullyTallied(earlier);
-  for (const [database, before] of talliesOf(earlier)) {
-    const after = talliesOf(later).get(database);
-    const halving = after && halvingOf(before, after);
-    if (halving) halvings.set(database, halving);
-    if (after === undefined && !lacksDatabase(database, later.contents)) isComplete = false;
-  }
-  return { halvings, isComplete };
 }

@@ -22,6 +22,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { DAY } from '#core/time/units.ts';
 import { compareRestorePoints, type RestorePoint, restorePointOf } from './restore-point.ts';
+import { survivalOf } from './survival.ts';
 import { isUndoBackup } from './undo-backup.ts';
 
 export interface JudgedBackup {
@@ -97,7 +98,8 @@ function laterAlternative(best: ReadyBackup, later: readonly BackupVerdict[]): J
   const isReadable = ({ verdict }: BackupVerdict): boolean => verdict !== 'lost';
   const newest = later.find(isReadable);
   // An application that has outgrown its old Backup has probably kept its data through the rebuild.
-  if (newest && rebuildBefore(newest)?.isOpen && hasGrown(newest.backup, best)) {
+  const isLarger = newest && rebuildBefore(newest)?.isOpen && hasGrown(newest.backup, best);
+  if (isLarger && survivalOf(best, newest.backup).verdict !== 'lost') {
     const sizes = comparedSizesText(newest.backup, best);
     return [{ backup: newest.backup, reason: `is newer and larger (${sizes}), but ${newest.objection}` }];
   }

@@ -18,7 +18,7 @@ import type { RestorePoint } from './restore-point.ts';
 import { isOfSameEngine } from './same-engine.ts';
 import { withoutUndo } from './undo-backup.ts';
 
-function planOf({ key, plan = '' }: RestorePoint, referents: Referents): KubeObject | undefined {
+export function planOf({ key, plan = '' }: RestorePoint, referents: Referents): KubeObject | undefined {
   const found = referents.find(PLAN, key.namespace, plan);
   return found.state === 'found' ? found.object : undefined;
 }
@@ -32,7 +32,7 @@ function hasSameParameters(a: KubeObject, b: KubeObject): boolean {
  * Whether two Backups share no database, or are of different engines. That can happen even if their Plans have equal
  * parameters, because the Plans' classes can select different data.
  */
-function hasUnrelatedContents(a: RestorePoint, b: RestorePoint): boolean {
+export function hasUnrelatedContents(a: RestorePoint, b: RestorePoint): boolean {
   const databases = a.contents?.databases ?? [];
   const sharesNone = databases.length > 0 && databases.every((name) => lacksDatabase(name, b.contents));
   return sharesNone || !isOfSameEngine(a, b);
@@ -63,6 +63,14 @@ export function newestImport(backups: readonly ReadyBackup[]): ReadyBackup | und
   return withoutUndo(backups).find(isRecovered);
 }
 
+/** The other Plans with the same application and parameters. */
+export function twinsOf(plan: KubeObject, referents: Referents): readonly KubeObject[] {
+  const { name, namespace = '' } = plan.metadata;
+  return objectsIfRead(referents.inNamespace(PLAN, namespace)).filter(
+    (one) => one.metadata.name !== name && isOfSameApplication(one, plan) && hasSameParameters(one, plan),
+  );
+}
+
 /** The Backups of each twin of this Backup's Plan, newest first. Empty unless all Backups of the namespace were read. */
 export function backupsOfTwins(
   backup: RestorePoint,
@@ -71,9 +79,7 @@ export function backupsOfTwins(
 ): readonly (readonly ReadyBackup[])[] {
   const own = planOf(backup, referents);
   if (own === undefined) return [];
-  const isTwin = (plan: KubeObject): boolean =>
-    plan !== own && isOfSameApplication(plan, backup.object) && hasSameParameters(plan, own);
-  const twins = objectsIfRead(referents.inNamespace(PLAN, backup.key.namespace)).filter(isTwin);
+  const twins = twinsOf(own, referents).filter((twin) => isOfSameApplication(twin, backup.object));
   return twins.map((twin) => {
     const backups = backupsOfPlan(twin, referents, now) ?? [];
     return backups.filter((one) => !hasUnrelatedContents(one, backup));

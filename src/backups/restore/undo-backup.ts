@@ -1,4 +1,4 @@
-/** The Backup that `restore --backup-first` takes of its target. */
+/** The Backup that `restore` takes of its target. */
 
 import { MAX_BACKUP_JOB_NAME } from '#backups/api/name-limits.ts';
 import { truncateWithHash } from '#core/object/label-value.ts';
@@ -18,7 +18,7 @@ export function isUndoName(name: string): boolean {
   return UNDO_NAME.test(name);
 }
 
-/** Whether `restore --backup-first` took the Backup. It holds the data that the user wanted to replace. */
+/** Whether `restore` took the Backup. It holds the data that the user wanted to replace. */
 export function isUndoBackup({ key }: Pick<RestorePoint, 'key'>): boolean {
   return isUndoName(key.name);
 }

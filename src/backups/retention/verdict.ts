@@ -1,13 +1,21 @@
 /** Gives each Backup a verdict and its reasons to stay. Health, retention and `restore` all decide from this. */
 
 import { annotatedParameters, recordedParameters } from '#backups/api/parameters.ts';
-import { backupsIn, type ReadyBackup, readyBackups } from '#backups/api/plan-backups.ts';
+import {
+  backupsIn,
+  isOfSameApplication,
+  knownBackupsOf,
+  type ReadyBackup,
+  readyBackups,
+} from '#backups/api/plan-backups.ts';
 import { planSettings } from '#backups/api/plan-settings.ts';
-import { type DataLoss, dataLosses, hasLapsed } from '#backups/data-loss/data-losses.ts';
+import { comparedBackups, type DataLoss, dataLosses, hasLapsed } from '#backups/data-loss/data-losses.ts';
 import { backupsBeforeRename, lossesAcrossRenames } from '#backups/data-loss/earlier-applications.ts';
+import type { PlanHistory } from '#backups/data-loss/restored-losses.ts';
 import { isUnderATenth } from '#backups/data-loss/sizes.ts';
 import { halvingText } from '#backups/data-loss/tallies.ts';
 import { mayBeHalfRestored, type PastRestore, pastRestores } from '#backups/restore/past-restores.ts';
+import { twinsOf } from '#backups/restore/twin-plans.ts';
 import { isUndoBackup } from '#backups/restore/undo-backup.ts';
 import { lossText } from '#backups/storage/artifact-state.ts';
 import { concurrentWriters } from '#backups/storage/writers.ts';
@@ -44,11 +52,21 @@ export interface Judgement {
 
 export type VerdictInput = Omit<DriverInput, 'observed'>;
 
+/** Includes the Backups of a twin's earlier applications, because one of them repairs a loss across a rename. */
+function historyOf(twin: KubeObject, { referents, now }: VerdictInput): PlanHistory {
+  const { name, namespace = '' } = twin.metadata;
+  const backups = readyBackups(knownBackupsOf(referents, namespace, name), referents, now);
+  const current = backups.filter(({ object }) => isOfSameApplication(object, twin));
+  return { backups: comparedBackups(backups), restores: pastRestores(current, referents) };
+}
+
 function contextOf(
   backups: readonly ReadyBackup[],
   plan: KubeObject | undefined,
-  { referents, settings, now }: VerdictInput,
+  input: VerdictInput,
 ): KeepContext {
+  const { referents, settings, now } = input;
+  let twins: readonly PlanHistory[] | undefined;
   const [newest] = backups;
   const namespace = newest?.key.namespace ?? '';
   const { retention, suspend, verify, acceptSize = 0 } = planSettings(plan, settings);
@@ -64,6 +82,7 @@ function contextOf(
     acceptedUntil: acceptSize,
     excludeDatabases: parameters['excludeDatabases'],
     restores: pastRestores(backups, referents),
+    twins: () => (twins ??= (plan ? twinsOf(plan, referents) : []).map((twin) => historyOf(twin, input))),
     inUse: rule && backupsInUse(referents, namespace),
     uriUses: backupsIn(referents, namespace)?.uriUses,
   };

@@ -53,6 +53,15 @@ const INSTALL_HINTS: ReadonlyMap<string, string> = new Map([
   ['timeout', 'pass a time limit as --wait DURATION'],
 ]);
 
+export const RESTORE_HINT =
+  'run does not restore: use minutehand restore backup/NAME, or in a script minutehand restore backup/NAME --yes';
+
+/** Hints for the flags of a restore. */
+const RUN_HINTS: ReadonlyMap<string, string> = new Map([
+  ...HINTS,
+  ...['backup', 'target', 'name', 'parameter', 'yes'].map((flag) => [flag, RESTORE_HINT] as const),
+]);
+
 /** What to use for the commands that users expect from kubectl and from backup tools. */
 const COMMAND_HINTS: readonly (readonly [RegExp, string])[] = [
   [/^backups?$/, 'minutehand run plan/NAME to take a backup, or minutehand get backups'],
@@ -63,9 +72,13 @@ const COMMAND_HINTS: readonly (readonly [RegExp, string])[] = [
   [/^(apply|edit|patch|delete)$/, 'kubectl to change objects, and minutehand diff to preview the effect'],
 ];
 
+function hintsFor(flags: object): ReadonlyMap<string, string> {
+  if ('jobs-in' in flags) return INSTALL_HINTS;
+  return 'env' in flags && 'arg' in flags ? RUN_HINTS : HINTS;
+}
+
 function hintText(flag: string, flags: object): string | undefined {
-  const hints = 'jobs-in' in flags ? INSTALL_HINTS : HINTS;
-  const hint = hints.get(flag.replace(/=.*$/s, ''));
+  const hint = hintsFor(flags).get(flag.replace(/=.*$/s, ''));
   return hint === undefined ? undefined : `; ${hint}`;
 }
 

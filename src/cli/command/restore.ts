@@ -27,7 +27,8 @@ import { plural } from '#core/text/plural.ts';
 const FLAGS = {
   lost: switchFlag('Restore the applications that still need it after import backups; needs -n or -A'),
   all: switchFlag('Restore the applications of all Plans, even healthy ones; needs -n or -A'),
-  'backup-first': switchFlag('Back up each target first, and print the command that undoes the restore'),
+  'backup-first': switchFlag('Take the undo Backup without asking, and skip a target that has no Plan'),
+  'without-undo': switchFlag('Take no undo Backup, as in a drill with read-only storage'),
   before: optionalFlag(
     readPastTime,
     'TIME',
@@ -38,7 +39,7 @@ const FLAGS = {
     'ID',
     'Choose among the Backups of this cluster, if several share the storage',
   ),
-  yes: switchFlag('Do not ask before overwriting; required without a terminal'),
+  yes: switchFlag('Take the undo Backup and overwrite without asking; required without a terminal'),
   target: optionalFlag(readText, 'KIND/NAME', 'Application to overwrite (default: the original)'),
   name: optionalFlag(readText, 'NAME', 'Name of the RestoreJob (default: the Backup name and the time)'),
   parameter: parameterFlag,
@@ -68,20 +69,24 @@ The next tick starts them. Keep the application's writers stopped until the rest
 If a choice is doubtful, such as after a collapse in size, the command lists the candidates and
 restores nothing. Add one of them as backup/NAME, also together with --lost or --all.
 
---lost takes the Plans whose Backups were imported after a rebuild, and are neither restored nor
-accepted. It never takes a Service, and it cannot see whether a volume has survived. It stops for an
-application whose undo Backup has more data than the chosen one or the same data directory, that was
-renamed, or for which a newer Backup was imported after its last restore.
+On a cluster, the target's Plan first takes an undo Backup, and the command prints how to restore it.
+The command waits for that backup as long as --wait says, or else for an hour, and skips an
+application whose backup fails. If no target has a Plan, it warns and restores without an undo.
 
---backup-first waits for the backup as long as --wait says, or else for an hour. It skips an
-application whose backup fails, or that has no Plan. At a terminal, the command offers it.
+--lost takes the Plans whose Backups were imported after a rebuild, and are neither restored nor
+accepted. It never takes a Service. It overwrites an application only if that has no database, or if
+its undo Backup has collapsed and is not from the same data directory. With --without-undo, it cannot
+check that. It also stops for an application that was renamed, or for which a newer Backup was
+imported after its last restore.
 
 To restore into another namespace, first run minutehand import backups -n NEW --from-namespace OLD.`,
   examples: {
     'Restore the newest good Backup': 'restore plan/db -n shop --wait 30m',
     'Go back to before a bad release': 'restore plan/db -n shop --before 2026-11-29T12:00:00Z',
-    'Recover after minutehand import backups': 'restore --lost -A --backup-first',
+    'Recover after minutehand import backups': 'restore --lost -A',
     'Restore into another application': 'restore backup/sessions-1 --target Redis/sessions-staging',
+    "Restore an old Backup with the image of today's BackupClass":
+      'restore backup/orders-29932800 --parameter image=docker.io/library/postgres:18',
   },
   exitCodes: {
     1: 'nothing was created: a choice is doubtful, the restore was not confirmed, or no Plan can be restored',
@@ -97,7 +102,7 @@ To restore into another namespace, first run minutehand import backups -n NEW --
       name: flags.name,
       before: toDate(flags.before),
       writer: flags.writer,
-      backupFirst: flags['backup-first'],
+      backupFirst: backupFirstOf(flags),
       parameters: Object.fromEntries(flags.parameter ?? []),
       despiteRunning: flags['despite-running'],
       waitSeconds: flags.wait,
@@ -118,9 +123,17 @@ function subjectsOf({ all, lost }: Flags, args: readonly string[]): RestoreSubje
   return all ? { all, backups } : { lost: true, backups };
 }
 
+function backupFirstOf({
+  'backup-first': backupFirst,
+  'without-undo': withoutUndo,
+}: Flags): boolean | undefined {
+  if (backupFirst && withoutUndo) throw invalidOptions('use either --backup-first or --without-undo');
+  return withoutUndo ? false : backupFirst || undefined;
+}
+
 function reviewerOf(io: Io, flags: Flags): Reviewer {
-  const { yes, 'backup-first': backupFirst } = flags;
-  const ask = yes || backupFirst ? undefined : io.confirm;
+  const { yes } = flags;
+  const ask = yes ? undefined : io.confirm;
   return {
     offerBackup:
       ask && (() => ask('Back up the current data first, so that you can undo the restore?', true)),

@@ -1,21 +1,16 @@
 import { readText } from '#app/config/parsers.ts';
 import type { ExitCode } from '#app/exit-code.ts';
-import type { RestoreOptions } from '#app/manual/restore/request.ts';
-import { restore } from '#app/manual/restore.ts';
 import { type RunResult, runSchedule } from '#app/manual/run.ts';
 import { runSchedules } from '#app/manual/run-many.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions, type UseCaseResult } from '#app/result.ts';
-import { orderPhase } from '#backups/api/order-phase.ts';
 import { RESTORE_JOB } from '#backups/api/resources.ts';
-import { isOpenOrder } from '#backups/restore/open-restores.ts';
 import {
   clusterFlags,
   dryRunFlag,
   inputFlags,
   optionalFlag,
   outputFlags,
-  parameterFlag,
   readAssignment,
   selectionFlags,
   sessionFlags,
@@ -24,9 +19,10 @@ import {
 } from '#cli/args/flags.ts';
 import { kindCompletions, referencesOf, wordArgument } from '#cli/args/object-argument.ts';
 import { callOf, firstGiven, withDefaultState } from '#cli/args/options.ts';
+import { RESTORE_HINT } from '#cli/args/usage-text.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
-import { cancelRestoreText, followUp } from '#cli/output/follow-up.ts';
+import { followUp } from '#cli/output/follow-up.ts';
 import { logWriter } from '#cli/output/log-lines.ts';
 import { presentResult } from '#cli/output/present.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -48,24 +44,12 @@ const FLAGS = {
   },
   container: optionalFlag(readText, 'NAME', 'Container to change or follow, if the pod has several'),
   follow: switchFlag('cronjob, plan: print the log until the run ends, and exit with 3 unless it succeeds'),
-  backup: optionalFlag(readText, 'NAME', 'restorejob: Backup to restore'),
-  target: optionalFlag(
-    readText,
-    'KIND/NAME',
-    'restorejob: application to overwrite, also as KIND.GROUP/NAME (default: the original)',
-  ),
-  name: optionalFlag(
-    readText,
-    'NAME',
-    'restorejob: name of the RestoreJob (default: the Backup name and the time)',
-  ),
-  parameter: { ...parameterFlag, brief: 'restorejob: override a recorded parameter; may be repeated' },
   wait: waitFlag,
   'despite-running': switchFlag('Start even while a conflicting run, backup or restore is unfinished'),
   'dry-run': dryRunFlag,
   ...inputFlags,
   ...clusterFlags,
-  namespace: { ...selectionFlags.namespace, brief: 'Namespace of the schedule or Backup' },
+  namespace: { ...selectionFlags.namespace, brief: 'Namespace of the schedule' },
   ...sessionFlags,
   ...outputFlags,
 } as const;
@@ -84,38 +68,23 @@ If concurrencyPolicy is Forbid or Replace, an unfinished run blocks a manual run
 An unfinished restore into a Plan's application blocks a manual run of that Plan, and holds its
 scheduled runs too. --despite-running overrides these checks for the manual run.
 
-With restorejob, creates a RestoreJob for a Backup that is Ready. The next tick, or another driver's
-controller, executes it and overwrites the target. An unfinished backup or restore of the target blocks
-it. The target must have the kind and namespace of the original application. A missing target is a
-warning, or an error if --target names it on a cluster. minutehand restore also chooses the Backup.
-
 With -f, objects are written to the state directory (default: ./.minutehand).
 
 Without -n, all namespaces are searched. On a cluster, a match in the context's namespace is preferred.
-Otherwise, a name with several matches is an error. At a terminal, a restore outside the context's
-namespace asks first.`,
+Otherwise, a name with several matches is an error.`,
   examples: {
     'Run a CronJob now': 'run cronjob/nightly -n shop',
     'Run it with another variable, and print its log':
       'run cronjob/nightly -n shop --env DAY=monday --follow',
     'Take a backup before an upgrade, and wait for it': 'run plan/db -n shop --wait 30m',
     'Preview the Job': 'run cj/pg-backup -f examples/cron-job-dump --dry-run=client',
-    'Restore a Backup into another application':
-      'run restorejob --backup sessions-1 --target Redis/sessions-staging',
-    "Restore an old Backup with the image of today's BackupClass":
-      'run restorejob --backup orders-29932800 --parameter image=docker.io/library/postgres:18',
   },
   exitCodes: {
-    1: 'nothing was created: the schedule or Backup is missing or unusable, the target is invalid, or the request was rejected; with --wait, also if the run was deleted before its result was read',
+    1: 'nothing was created: the schedule is missing or unusable, the request was rejected, or the awaited run was deleted before its result was read',
     3: 'an unfinished run blocks the schedule, some runs could not be created, or the awaited run had no success in time',
   },
   flags: FLAGS,
-  positional: wordArgument(
-    'KIND/NAME',
-    'One or more schedules to run, or restorejob',
-    (io) => [...kindCompletions(io), 'restorejob'],
-    Infinity,
-  ),
+  positional: wordArgument('KIND/NAME', 'One or more schedules to run', kindCompletions, Infinity),
   run,
 });
 
@@ -125,18 +94,17 @@ function createdText(
   objects: readonly KubeObject[],
   { document }: UseCaseResult,
   explainRef: string,
-  remark = '',
 ): string {
   const names = listed(objects.map((object) => objectText(keyOf(object))));
   const [was, it] = objects.length === 1 ? ['was', 'it'] : ['were', 'them'];
   const dryRun = flags['dry-run'];
   if (dryRun === undefined)
-    return `${names} ${was} created.${remark} To follow ${it}: ${followUp(['explain', explainRef], flags)}\n`;
+    return `${names} ${was} created. To follow ${it}: ${followUp(['explain', explainRef], flags)}\n`;
   const outcome =
     dryRun === 'client'
       ? 'would be created; nothing was written'
       : `${was} checked by the server; nothing was stored`;
-  return `${names} ${outcome}.${remark}\n\n${toYaml(document())}`;
+  return `${names} ${outcome}.\n\n${toYaml(document())}`;
 }
 
 function awaitedText(flags: Flags, object: KubeObject, phase: string, explainRef: string): string {
@@ -146,44 +114,17 @@ function awaitedText(flags: Flags, object: KubeObject, phase: string, explainRef
   return `${objectText(keyOf(object))} ${outcome}${message ? `: ${escapeText(message)}` : '.'}\n${more}`;
 }
 
-function runRestore(flags: Flags, io: Io, options: RestoreOptions): Promise<ExitCode> {
-  const { backup, name } = flags;
-  const parameters = Object.fromEntries(flags.parameter ?? []);
-  if (backup === undefined) throw invalidOptions('run restorejob requires --backup NAME');
-  const restoring = restore(callOf(io, flags, { ...options, name, parameters }), backup);
-  return presentResult(io, flags, restoring, (result) => {
-    const job = result.document();
-    const ref = `restorejob/${job.metadata.name}`;
-    const remark = ` It overwrites ${escapeText(result.overwrites)}.`;
-    if (flags.wait === undefined) return createdText(flags, [job], result, ref, remark);
-    const key = keyOf(job);
-    const cancel = isOpenOrder(job) ? `${cancelRestoreText(key.namespace, key.name, flags)}\n` : '';
-    return awaitedText(flags, job, orderPhase(job), ref) + cancel;
-  });
-}
-
-/** Here --target names an application, so it must not reach the code that reads the repository flags. */
-function run({ target, ...given }: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
+function run(given: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
   const flags = withDefaultState(given);
   const options = { despiteRunning: flags['despite-running'], waitSeconds: flags.wait };
-  const [kind = '', extra] = args;
   const { env = [], arg = [], container, follow } = flags;
   const singleFlag = firstGiven({ env: env.length, arg: arg.length, container, follow });
-  if (matchesType(kind, RESTORE_JOB)) {
-    if (singleFlag) throw invalidOptions(`--${singleFlag} cannot be used with restorejob`);
-    if (extra !== undefined)
-      throw invalidOptions(`unexpected argument "${extra}": specify the Backup with --backup`);
-    return runRestore(flags, io, { ...options, target });
-  }
   const names = referencesOf(args);
   const [name = ''] = names;
+  const [kind = ''] = name.split('/');
+  if (matchesType(kind, RESTORE_JOB)) throw invalidOptions(RESTORE_HINT);
   if (!name.includes('/'))
-    throw invalidOptions(
-      `"${name}" cannot be run: use KIND/NAME, such as cronjob/nightly, or restorejob --backup NAME`,
-    );
-  const { backup, parameter } = flags;
-  const restoreFlag = firstGiven({ backup, target, name: flags.name, parameter: parameter?.length });
-  if (restoreFlag) throw invalidOptions(`--${restoreFlag} can only be used with restorejob`);
+    throw invalidOptions(`"${name}" cannot be run: use KIND/NAME, such as cronjob/nightly`);
   if (names.length === 1) {
     const change = { env: Object.fromEntries(env), args: arg.length > 0 ? arg : undefined, container };
     // Standard output must stay one document.

@@ -130,16 +130,14 @@ function restoreCommands(rows: readonly ImportRow[], flags: CommonFlags, writer?
   };
   const ofWriter = writer ? ['--writer', writer] : [];
   const survivorCommands = (row: ImportRow): readonly string[] => {
-    const lines = row.plan
-      ? [command([`plan/${row.plan}`, '--backup-first', ...ofWriter])]
-      : backupCommands(row);
+    const lines = row.plan ? [command([`plan/${row.plan}`, ...ofWriter])] : backupCommands(row);
     return [`# ${survivalText(row, rows)} Only if it has lost data:`, ...lines.map((line) => `#  ${line}`)];
   };
   const { surviving = [], lost = [] } = Object.groupBy(rowsToRestore(rows), (row) =>
     survivalText(row, rows) ? 'surviving' : 'lost',
   );
   return [
-    ...(lost.some(({ plan }) => plan) ? [command(['--lost', '--backup-first', ...ofWriter])] : []),
+    ...(lost.some(({ plan }) => plan) ? [command(['--lost', ...ofWriter])] : []),
     ...lost.filter(({ plan }) => !plan).flatMap(backupCommands),
     ...surviving.flatMap(survivorCommands),
   ];

@@ -81,12 +81,17 @@ export function choiceLines(
 }
 
 function previewLines(row: RestoreRow, style: TextOptions): readonly string[] {
-  const { namespace, plan, overwrites, state, undo, message } = row;
+  const { namespace, plan, overwrites, state, undo, message, newer } = row;
   const title = plan === null ? `Namespace ${namespace}` : `Plan ${namespace}/${plan}`;
   if (state === 'skipped') return [`${title} is skipped: ${message}`, ''];
   const lines = choiceLines(row, style, [
     ...field('Overwrites', overwrites ? [overwrites] : [], style),
     ...field('Warning', cautions(row), style),
+    ...field(
+      'Warning',
+      newer ? [`the same data has a newer good Backup in another store: ${backupText(newer, false)}`] : [],
+      style,
+    ),
     ...field('Undo', undo?.plan ? [`Plan ${undo.plan} backs up the target first`] : [], style),
   ]);
   // A rejected restore is reported as an error.
@@ -111,6 +116,7 @@ type Flags = CommonFlags & {
   readonly parameter?: ParameterList | undefined;
   readonly 'despite-running'?: boolean;
   readonly 'backup-first'?: boolean;
+  readonly 'without-undo'?: boolean;
 };
 
 function resultLines(
@@ -158,6 +164,7 @@ function repeatWords(
     ...(typedTarget ? ['--target', typedTarget] : []),
     ...(flags.name ? ['--name', flags.name] : []),
     ...(flags['despite-running'] ? ['--despite-running'] : []),
+    ...(flags.wait === undefined ? [] : [`--wait=${formatDuration(flags.wait)}`]),
   ];
 }
 
@@ -168,7 +175,7 @@ function withoutBackupLines(
 ): readonly string[] {
   const { undo, backup, namespace, target } = row;
   if (undo?.state !== 'failed') return [];
-  const words = repeatWords(backup?.name, flags, typedTarget);
+  const words = [...repeatWords(backup?.name, flags, typedTarget), '--without-undo'];
   return [
     `${target?.kind} ${namespace}/${target?.name} was not restored, because it could not be backed up.`,
     `To restore it without an undo: ${followUp(words, { ...flags, namespace })}`,
@@ -192,7 +199,7 @@ function unconfirmedLines(row: RestoreRow, flags: Flags): readonly string[] {
   const words = [
     ...repeatWords(unconfirmed.name, withNeededParameters(row, flags), neededTarget(row)),
     ...(flags['backup-first'] ? ['--backup-first'] : []),
-    ...(flags.wait === undefined ? [] : [`--wait=${formatDuration(flags.wait)}`]),
+    ...(flags['without-undo'] ? ['--without-undo'] : []),
   ];
   return [
     `Plan ${namespace}/${plan} was not restored, because you must choose between its current data and a Backup.`,

@@ -1,11 +1,16 @@
 import { setTimeout } from 'node:timers/promises';
 import { expect, test } from 'vitest';
+import { restore } from '#app/manual/restore.ts';
+import { restoreMany } from '#app/manual/restore-many.ts';
+import { PLAN } from '#backups/api/resources.ts';
 import { isOpenOrder } from '#backups/restore/open-restores.ts';
 import { nameOf } from '#test/backups/driver/support/site.ts';
 import { modeOf, SHIPPED, StorageCluster, variablesOf } from '#test/backups/driver/support/storage-site.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
+// biome-ignore lint/style/noRestrictedImports: the file has no subpath import
+import { nodePorts } from '../../../src/node-ports.ts';
 
-const FIRST = 'plan/nightly --backup-first --yes';
+const FIRST = 'plan/nightly --yes';
 
 class Site extends StorageCluster {
   /** How the next dumps end. */
@@ -27,6 +32,23 @@ class Site extends StorageCluster {
       openCluster: async () => ({ ok: true, store: { ...this.store, diagnostics: () => [] } }),
       ...io,
     });
+    return this.until(running, step);
+  }
+
+  /** Calls a method of the library, and runs the ticks that it waits for. */
+  library(method, subject, options = {}) {
+    const openCluster = async () => ({ ok: true, store: { ...this.store, diagnostics: () => [] } });
+    const ports = { ...nodePorts({ cwd: '.', env: {}, stop: new AbortController().signal }), openCluster };
+    const all = {
+      namespace: 'shop',
+      config: { jobDriver: 'manage' },
+      now: new Date(this.now * 1000),
+      ...options,
+    };
+    return this.until(method({ ports, ref: { kind: 'cluster' }, options: all }, subject), () => this.work());
+  }
+
+  private async until(running, step) {
     while (!(await Promise.race([running, setTimeout(20)])))
       if ([...this.all('BackupJob'), ...this.all('RestoreJob')].some(isOpenOrder)) await step();
     return running;
@@ -64,7 +86,7 @@ test.concurrent.each([{}, { suspend: 'true' }, { 'concurrency-policy': 'Forbid' 
 test.concurrent('a Backup that expires while the target is backed up is still restored', async () => {
   const site = await (await withBackup()).backUp(2);
   site.annotate(site.first('Plan'), { retention: 'daily=1' });
-  const { code, stderr } = await site.command('backup/nightly-1-manual --backup-first --yes --wait 5m');
+  const { code, stderr } = await site.command('backup/nightly-1-manual --yes --wait 5m');
   expect(code, stderr).toBe(0);
   await site.work();
   expect(site.backups().map(nameOf)).not.toContain('nightly-2-manual');
@@ -110,18 +132,21 @@ test.concurrent.each([
     ' --parameter database=orders',
     'leaves out orders',
   ],
-  ['a target without a Plan', {}, ' --target Redis/staging', 'Redis staging has no Plan'],
-])('%s skips the application, and the printed command restores it', async (_title, dump, flags, cause) => {
-  const site = Object.assign(await withBackup(), { dump });
-  site.addStaging();
-  const { code, stdout, stderr } = await site.command(FIRST + flags);
-  expect([code, stderr, site.restoredBackups()]).toEqual([1, expect.stringContaining(cause), []]);
-  const printed = /without an undo: minutehand restore (.*) -n shop/.exec(stdout)[1];
-  expect(printed).toBe(`backup/nightly-1-manual${flags}`);
-  expect((await site.command(`${printed} --yes`)).code).toBe(0);
-  await site.work();
-  expect(site.first('Plan').status?.lastFailureTime).toBeUndefined();
-});
+  ['a target without a Plan', {}, ' --target Redis/staging', 'Redis staging has no Plan', ' --backup-first'],
+])(
+  '%s skips the application, and the printed command restores it',
+  async (_title, dump, flags, cause, more) => {
+    const site = Object.assign(await withBackup(), { dump });
+    site.addStaging();
+    const { code, stdout, stderr } = await site.command(FIRST + flags + (more ?? ''));
+    expect([code, stderr, site.restoredBackups()]).toEqual([1, expect.stringContaining(cause), []]);
+    const printed = /without an undo: minutehand restore (.*) -n shop/.exec(stdout)[1];
+    expect(printed).toBe(`backup/nightly-1-manual${flags} --without-undo`);
+    expect((await site.command(`${printed} --yes`)).code).toBe(0);
+    await site.work();
+    expect(site.first('Plan').status?.lastFailureTime).toBeUndefined();
+  },
+);
 
 test.concurrent('a server without databases is restored without an undo Backup, but fails an ordinary backup', async () => {
   const site = Object.assign(await withBackup(), { dump: { exitCode: 66 } });
@@ -149,7 +174,11 @@ test.concurrent.each([
   ['plan/nightly', ['default', 'default'], 0, 0],
   ['plan/nightly --backup-first', [true], 1, 1],
   ['plan/nightly --target Redis/staging', [true], 0, 1],
-  ['plan/nightly --yes', [], 0, 1],
+  ['plan/nightly --yes', [], 1, 1],
+  ['plan/nightly --yes --backup-first', [], 1, 1],
+  ['plan/nightly --yes --without-undo', [], 0, 1],
+  ['plan/nightly --without-undo', [true], 0, 1],
+  ['plan/nightly --dry-run=client', [], 0, 0],
   ['plan/nightly --backup-first --dry-run=client', [], 0, 0],
 ])(
   'at a terminal, restore %s with the answers %j makes %i backups and %i restores',
@@ -173,14 +202,14 @@ test.concurrent.each([
 test.concurrent('restore --lost --wait during its first restore waits for that one, and starts nothing', async () => {
   const site = await withBackup();
   site.annotate(site.first('Backup'), { recovered: '2026-01-01T00:00:00Z' });
-  await site.command('--lost --yes', {}, async () => {});
+  await site.command('--lost --yes --without-undo', {}, async () => {});
   let isWaiting = false;
   const isStopped = () => {
     isWaiting = true;
     return false;
   };
   const { code, stdout } = await site.command(
-    '--lost --yes --backup-first --wait 5m',
+    '--lost --yes --wait 5m',
     { isStopped },
     async () => isWaiting && site.work(),
   );
@@ -190,16 +219,65 @@ test.concurrent('restore --lost --wait during its first restore waits for that o
 
 test.concurrent.each([
   ['--lost', 101, 'refused'],
-  ['--lost', 100, 'created'],
-  ['--lost backup/nightly-1-manual', 101, 'created'],
+  ['--lost', 50, 'refused'],
+  ['--lost', 49, 'created'],
+  ['--lost backup/nightly-1-manual', 50, 'refused'],
+  ['--lost backup/nightly-1-manual', 49, 'created'],
+  ['backup/nightly-1-manual', 101, 'created'],
   ['plan/nightly', 101, 'created'],
 ])('restore %s of 100 bytes, after an undo Backup of %i bytes, is %s', async (subject, sizeBytes, state) => {
   const site = await withBackup();
   site.annotate(site.first('Backup'), { recovered: '2026-01-01T00:00:00Z' });
   site.dump = { ...site.dump, sizeBytes };
-  const { stdout } = await site.command(`${subject} --backup-first --yes -o json`);
+  const { stdout } = await site.command(`${subject} --yes -o json`);
   expect(JSON.parse(stdout).restores).toMatchObject([{ state, undo: { state: 'taken' } }]);
   expect(site.restoredBackups()).toHaveLength(state === 'created' ? 1 : 0);
+});
+
+test.concurrent.each([
+  ['', false],
+  [' --without-undo', true],
+])(
+  'restore --lost --yes%s of a server without databases says that it is unchecked: %s',
+  async (flags, says) => {
+    const site = Object.assign(await withBackup(), { dump: { exitCode: 66 } });
+    site.annotate(site.first('Backup'), { recovered: '2026-01-01T00:00:00Z' });
+    const { code, stderr } = await site.command(`--lost --yes${flags}`);
+    expect([code, stderr.includes('unchecked'), site.restoredBackups().length]).toEqual([0, says, 1]);
+  },
+);
+
+test.concurrent('a target without a Plan is restored with a warning that there is no undo', async () => {
+  const site = await withBackup();
+  site.addStaging();
+  const { code, stderr } = await site.command(`${FIRST} --target Redis/staging`);
+  expect([code, stderr]).toEqual([0, expect.stringContaining('has no Plan, so no undo Backup is taken')]);
+});
+
+test.concurrent('if the Plans cannot be read, --yes restores nothing', async () => {
+  const site = await withBackup();
+  site.store.setListing(PLAN, { state: 'unreadable', reason: '403' });
+  const { code, stdout } = await site.command('backup/nightly-1-manual --yes');
+  expect([code, stdout, site.restoredBackups()]).toEqual([1, expect.stringContaining('--without-undo'), []]);
+});
+
+test.concurrent.each([
+  ['restore', {}, 1, restore, 'nightly-1-manual'],
+  ['restore', { backupFirst: false }, 0, restore, 'nightly-1-manual'],
+  ['restoreMany', {}, 1, restoreMany, ['plan/nightly']],
+  ['restoreMany', { backupFirst: false }, 0, restoreMany, ['plan/nightly']],
+])("the library's %s with %j takes %i undo Backups", async (_name, options, count, method, subject) => {
+  const site = await withBackup();
+  const { status } = await site.library(method, subject, options);
+  expect([status, site.undoJobs().length, site.restoredBackups().length]).toEqual(['complete', count, 1]);
+});
+
+test.concurrent("the library's restore rejects if the undo Backup fails, and names the option that declines it", async () => {
+  const site = Object.assign(await withBackup(), { dump: { exitCode: 1 } });
+  await expect(site.library(restore, 'nightly-1-manual')).rejects.toThrow(
+    /has stopped.*`backupFirst` to false/s,
+  );
+  expect(site.restoredBackups()).toEqual([]);
 });
 
 test.concurrent("while both pods wait for their tick, only the restore's is reported as pod Succeeded", async () => {

@@ -104,7 +104,6 @@ describe('the Job of run --env and --arg', () => {
     ['cj/report', '--follow', 'needs a cluster'],
     ['cj/report', 'cj/other --env A=1', '--env can only be used with one schedule'],
     ['plan/db', '--arg x', 'can only be used with a CronJob'],
-    ['restorejob', '--backup one --env A=1', '--env cannot be used with restorejob'],
   ])('run %s %s is rejected with "%s"', async (name, flags, text) => {
     const result = await run(flags.split(' '), { containers: [MAIN, PROXY] }, {}, name);
     expect(result).toMatchObject({ code: 64, stdout: '', stderr: expect.stringContaining(text) });

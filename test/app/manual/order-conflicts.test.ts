@@ -38,16 +38,15 @@ const BACKUP_JOBS = [
   backupJob('of-staging', 'sessions-staging', { phase: 'Pending' }),
 ].join('');
 
-describe('run restorejob with unfinished jobs on the target application', () => {
+describe('restore with unfinished jobs on the target application', () => {
   async function restore(...argv: readonly string[]): Promise<CliResult> {
     const cwd = await temporaryFolder();
     await cp('examples/restore', join(cwd, 'manifests'), { recursive: true });
     await writeFile(join(cwd, 'manifests', 'backup-jobs.yaml'), BACKUP_JOBS);
     const restored = [
-      'run',
-      'restorejob',
-      '--backup',
-      'sessions-before-upgrade',
+      'restore',
+      'backup/sessions-before-upgrade',
+      '--yes',
       '-f',
       'manifests',
       '--dry-run=client',
@@ -60,27 +59,27 @@ describe('run restorejob with unfinished jobs on the target application', () => 
     ['a BackupJob in an unknown phase', 'odd', 'BackupJob odd-of-odd backs up'],
     ['a BackupJob without a phase', 'new', 'BackupJob new-of-new backs up'],
   ])('is blocked by %s and names it', async (_name, application, what) => {
-    const { code, stdout, stderr } = await restore('--target', `Redis/${application}`);
+    const { code, stderr } = await restore('--target', `Redis/${application}`);
     expect(stderr).toContain(
-      `error: ${what} Redis ${application} of apps.cozystack.io and is not finished; wait for it to finish, or use --despite-running\n`,
+      `: ${what} Redis ${application} of apps.cozystack.io and is not finished; wait for it to finish, or use --despite-running\n`,
     );
-    expect([code, stdout]).toEqual([3, '']);
+    expect(code).toBe(1);
     expect((await restore('--target', `Redis/${application}`, '--despite-running')).code).toBe(0);
   });
 
   test('names both a blocking RestoreJob and a blocking BackupJob', async () => {
-    const { code, stdout, stderr } = await restore('--target', 'Redis/sessions-staging');
-    expect(stderr).toBe(
-      'error: RestoreJob sessions-into-staging restores into Redis sessions-staging of apps.cozystack.io and is not finished; ' +
+    const { code, stderr } = await restore('--target', 'Redis/sessions-staging');
+    expect(stderr).toContain(
+      ': RestoreJob sessions-into-staging restores into Redis sessions-staging of apps.cozystack.io and is not finished; ' +
         'BackupJob of-staging backs up Redis sessions-staging of apps.cozystack.io and is not finished; ' +
         'wait for them to finish, or use --despite-running\n',
     );
-    expect([code, stdout]).toEqual([3, '']);
+    expect(code).toBe(1);
   });
 
   test('names every blocking BackupJob', async () => {
     expect((await restore('--target', 'Redis/twice')).stderr).toContain(
-      'error: BackupJob first and BackupJob second back up Redis twice of apps.cozystack.io and are not finished; ' +
+      ': BackupJob first and BackupJob second back up Redis twice of apps.cozystack.io and are not finished; ' +
         'wait for them to finish, or use --despite-running\n',
     );
   });
@@ -91,7 +90,7 @@ describe('run restorejob with unfinished jobs on the target application', () => 
 
   test('proceeds with --despite-running, and names the application that it overwrites', async () => {
     const { code, stdout } = await restore('--target', 'Redis/sessions-staging', '--despite-running');
-    expect(stdout).toContain('It overwrites the data of Redis sessions-staging of apps.cozystack.io.');
+    expect(stdout).toContain('Overwrites:  the data of Redis sessions-staging of apps.cozystack.io');
     expect(code).toBe(0);
   });
 });

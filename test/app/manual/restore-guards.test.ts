@@ -45,9 +45,8 @@ test.each([
   ['restore plan/db -n shop', true, 1],
   ['restore --lost -A', true, 1],
   ['restore --lost -A', false, 0],
-  ['run restorejob --backup old', true, 1],
-  ['run restorejob --backup old', false, 0],
-  ['run restorejob --backup old -n shop', false, 1],
+  ['restore backup/old', true, 1],
+  ['restore backup/old', false, 0],
 ])('%s with the answer %s creates %i RestoreJobs', async (line, answer, created) => {
   expect(await run(line, { answer })).toMatchObject({ hasFailed: created === 0, created });
 });

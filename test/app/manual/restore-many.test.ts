@@ -179,7 +179,7 @@ test.each([
   const { restore, restored } = await site(db, lost('wiki'));
   const { code, stdout, stderr } = await restore('--lost -A --yes');
   expect(stdout).toMatch(new RegExp(`Plan shop/db is skipped: .*${reason}`));
-  expect(stderr).toContain('cannot see whether a volume has survived');
+  expect(stderr).toContain('restores unchecked');
   expect([code, restored()]).toEqual([0, ['wiki-30065940']]);
 });
 
@@ -215,6 +215,7 @@ test.each([
 );
 
 const rehearsed = () => lost().restore(1);
+const tallied = (tally) => ({ contents: { databases: ['orders'], tallies: [`orders=${tally}`] } });
 const FINAL = 'db-final';
 const identified = (identity) => ({ contents: { databases: ['orders'], identity } });
 
@@ -246,6 +247,12 @@ test.each([
     'db-30065940',
   ],
   ['a larger undo Backup of an earlier command', lost().undo({ size: 400_001 }), 'db-30065940'],
+  [
+    'an undo Backup of the same size from another data directory',
+    plan('db').nights(2, identified('71')).rebuild().undo(identified('72')),
+    'db-30065940',
+  ],
+  ['a larger Backup of this cluster', lost().nights(1, { size: 400_001 }), 'db-30065940'],
 ])(
   'with %s, restore --lost stops for that Plan alone, until the Backup is named or the data accepted',
   async (_title, db, backup) => {
@@ -284,10 +291,20 @@ test("a rehearsal's command that names its Backup stops after the import of a fi
 });
 
 test.each([
-  ['an undo Backup of the same size', lost().undo()],
+  ['a collapsed undo Backup', lost().undo(EMPTY)],
   [
-    'an undo Backup of another data directory',
-    plan('db').nights(2, identified('71')).rebuild().undo(identified('72')),
+    'a collapsed undo Backup of another data directory',
+    plan('db')
+      .nights(2, identified('71'))
+      .rebuild()
+      .undo({ ...identified('72'), ...EMPTY }),
+  ],
+  [
+    'a larger Backup of this cluster that has no rows',
+    plan('db')
+      .nights(2, tallied('300x5'))
+      .rebuild()
+      .nights(1, { ...tallied(''), size: 500_000 }),
   ],
   ['a larger undo Backup of the old cluster', plan('db').nights(2).undo({ size: 500_000 }).rebuild()],
 ])('with %s, restore --lost restores the application', async (_title, db) => {

@@ -1,3 +1,4 @@
+import { globSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -51,7 +52,7 @@ async function site(...plans) {
   const run = (line) =>
     runMinutehand(`${line} -f all.json --state state --now 2027-03-10T12:00:00Z`.split(' '), { cwd });
   const rows = async (line) => JSON.parse((await run(`restore ${line} -o json`)).stdout).restores;
-  return { run, rows };
+  return { cwd, run, rows };
 }
 
 test.each([
@@ -134,11 +135,10 @@ test.each([
   ['StatefulSet/staging', undefined],
 ])("--target %s gives the RestoreJob these of a renamed Plan's options: %j", async (flags, options) => {
   const db = renamed().annotate({ 'parameter.secret': 'login', 'parameter.databases': 'orders' });
-  const { run } = await site(db);
-  const { stdout } = await run(
-    `run restorejob --backup db-30065940 --target ${flags} --dry-run=client -o json`,
-  );
-  expect(JSON.parse(stdout).spec.options).toEqual(options);
+  const { run, cwd } = await site(db);
+  await run(`restore backup/db-30065940 --yes --target ${flags}`);
+  const [file] = globSync(`${cwd}/state/**/*-restore-*`);
+  expect(JSON.parse(readFileSync(file, 'utf8')).spec.options).toEqual(options);
 });
 
 test.each([

@@ -1,7 +1,7 @@
+import { existsSync } from 'node:fs';
 import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { parse } from 'yaml';
 import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/api/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
@@ -9,6 +9,8 @@ import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-a
 import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
 import { type CliResult, runMinutehand, withoutSource } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
+// biome-ignore lint/style/noRestrictedImports: the package entry has no subpath import
+import { createMinutehand, directoryStore, files } from '../../../src/index.ts';
 
 const NOW = ['--now', '2026-11-29T16:30:20Z'];
 const BACKUP_NAME = 'sessions-before-upgrade';
@@ -19,7 +21,7 @@ async function leaveOrdersOut(file: string): Promise<void> {
   await writeFile(file, documents.filter((text) => !text.includes('kind: RestoreJob')).join('\n---\n'));
 }
 
-describe('run restorejob on files', () => {
+describe('restore backup/NAME on files', () => {
   let directory: string;
   beforeEach(async () => {
     directory = await temporaryFolder();
@@ -32,21 +34,19 @@ describe('run restorejob on files', () => {
     return runMinutehand([...argv, '-f', 'manifests', '--state', 'state', ...NOW], { cwd: directory });
   }
   function restore(...argv: readonly string[]): Promise<CliResult> {
-    return minutehand('run', 'restorejob', '--backup', BACKUP_NAME, ...argv);
+    return minutehand('restore', `backup/${BACKUP_NAME}`, '--yes', ...argv);
   }
 
   test('creates a RestoreJob that the next tick starts, and rejects a duplicate', async () => {
     const made = await restore('--target', 'Redis/sessions-staging');
-    expect(made).toEqual({
-      code: 0,
-      stderr: '',
-      stdout: `RestoreJob tenant-shop/${NAME} was created. It overwrites the data of Redis sessions-staging of apps.cozystack.io. To follow it: minutehand explain restorejob/${NAME} -f manifests --state state\n`,
-    });
+    expect(made).toMatchObject({ code: 0, stderr: '' });
+    expect(made.stdout).toContain('Overwrites:  the data of Redis sessions-staging of apps.cozystack.io');
+    expect(made.stdout).toContain(`RestoreJob tenant-shop/${NAME} was created.`);
     const again = await restore('--target', 'Redis/sessions-staging');
-    expect([again.code, again.stderr]).toEqual([
-      3,
-      `error: RestoreJob ${NAME} restores into Redis sessions-staging of apps.cozystack.io and is not finished; wait for it to finish, or use --despite-running and another --name\n`,
-    ]);
+    expect(again.code).toBe(1);
+    expect(again.stderr).toContain(
+      `RestoreJob ${NAME} restores into Redis sessions-staging of apps.cozystack.io and is not finished; wait for it to finish, or use --despite-running and another --name`,
+    );
     const asked = await restore('--target', 'Redis/sessions-staging', '--despite-running');
     expect(asked.code).toBe(1);
     expect(asked.stderr).toMatch(/already exists \(.+\); choose another name with --name\n$/);
@@ -62,7 +62,7 @@ describe('run restorejob on files', () => {
   });
 
   test('prints an explain command that finds the new RestoreJob', async () => {
-    const argv = ['run', 'restorejob', '--backup', BACKUP_NAME, '-f', 'manifests', '-R', '-n', 'tenant-shop'];
+    const argv = ['restore', `backup/${BACKUP_NAME}`, '--yes', '-f', 'manifests', '-R', '-n', 'tenant-shop'];
     const { stdout } = await runMinutehand([...argv, ...NOW], { cwd: directory });
     const [, command = ''] = stdout.trimEnd().split('To follow it: minutehand ');
     expect(command).toBe(`explain restorejob/${NAME} -f manifests -R -n tenant-shop --state .minutehand`);
@@ -71,20 +71,11 @@ describe('run restorejob on files', () => {
     expect(followed.stdout).toContain(`RestoreJob tenant-shop/${NAME}`);
   });
 
-  test('prints the RestoreJob without creating it in a dry run', async () => {
-    const { code, stdout } = await restore(
-      '--name',
-      'undo',
-      '--target',
-      'Redis/sessions-staging',
-      '--dry-run=client',
-    );
-    expect(code).toBe(0);
-    const [said, shown = ''] = stdout.split('\n\n');
-    expect(said).toBe(
-      'RestoreJob tenant-shop/undo would be created; nothing was written. It overwrites the data of Redis sessions-staging of apps.cozystack.io.',
-    );
-    expect(parse(shown)).toEqual({
+  test("the library's dry run returns the RestoreJob without creating it", async () => {
+    const store = directoryStore(files('manifests'), 'state');
+    const options = { name: 'undo', target: 'Redis/sessions-staging', dryRun: 'client' };
+    const { data } = await createMinutehand({ cwd: directory }).restore(store, BACKUP_NAME, options);
+    expect(data).toEqual({
       apiVersion: 'backups.cozystack.io/v1alpha1',
       kind: 'RestoreJob',
       metadata: { name: 'undo', namespace: 'tenant-shop', annotations: { 'minutehand.dev/manual': 'true' } },
@@ -93,9 +84,18 @@ describe('run restorejob on files', () => {
         targetApplicationRef: { kind: 'Redis', name: 'sessions-staging' },
       },
     });
-    const data = await restore('--name', 'undo', '--dry-run=client', '-o', 'json');
-    expect(JSON.parse(data.stdout)).toMatchObject({ metadata: { name: 'undo' } });
     expect((await minutehand('explain', 'restorejob/undo')).code).toBe(1);
+  });
+
+  test.each([
+    `restorejob --backup ${BACKUP_NAME}`,
+    `restorejob --target Redis/sessions-staging --backup ${BACKUP_NAME}`,
+    `restorejob/${BACKUP_NAME}`,
+    'restorejob',
+  ])('run %s creates nothing, and names the command that restores', async (line) => {
+    const { code, stderr } = await minutehand('run', ...line.split(' '));
+    expect([code, stderr]).toEqual([64, expect.stringContaining('minutehand restore backup/NAME --yes')]);
+    expect(existsSync(join(directory, 'state'))).toBe(false);
   });
 
   test('notes in a dry run that the --state directory does not exist', async () => {
@@ -104,7 +104,7 @@ describe('run restorejob on files', () => {
   });
 
   test('reads the default state directory in a dry run', async () => {
-    const argv = ['run', 'restorejob', '--backup', BACKUP_NAME, '-f', 'manifests', '--name', 'undo', ...NOW];
+    const argv = ['restore', `backup/${BACKUP_NAME}`, '--yes', '-f', 'manifests', '--name', 'undo', ...NOW];
     await runMinutehand(['reconcile', '-f', 'manifests', ...NOW], { cwd: directory });
     expect((await runMinutehand(argv, { cwd: directory })).code).toBe(0);
     const dry = await runMinutehand([...argv, '--dry-run=client'], { cwd: directory });
@@ -114,7 +114,7 @@ describe('run restorejob on files', () => {
   test("matches the --target kind case-insensitively, and uses the Backup's spelling", async () => {
     const { code, stdout, stderr } = await restore('--target', 'rEDIS/sessions-staging', '-o', 'json');
     expect([code, stderr]).toEqual([0, '']);
-    expect(JSON.parse(stdout)).toMatchObject({ spec: { targetApplicationRef: { kind: 'Redis' } } });
+    expect(JSON.parse(stdout)).toMatchObject({ restores: [{ target: { kind: 'Redis' } }] });
   });
 
   test.each([
@@ -132,37 +132,27 @@ describe('run restorejob on files', () => {
   });
 
   test.each<[readonly string[], number, string]>([
-    [['pods', '--backup', 'x'], 64, '"pods" cannot be run: use KIND/NAME'],
-    [['restorejob', '--backup', 'sessions-before-upgrad'], 1, 'did you mean sessions-before-upgrade?'],
-    [['restorejob', '--backup', BACKUP_NAME, '-n', 'shop'], 1, 'there is one in namespace tenant-shop'],
+    [['backup/sessions-before-upgrad'], 1, 'did you mean sessions-before-upgrade?'],
+    [[`backup/${BACKUP_NAME}`, '-n', 'shop'], 1, 'there is one in namespace tenant-shop'],
+    [[`backup/${BACKUP_NAME}`, '-n', 'shop'], 1, 'import backups -n shop --from-namespace tenant-shop'],
+    [['backup/x', '--target', 'sessions'], 64, 'use KIND/NAME, such as Redis/sessions'],
+    [['backup/x', '--target', 'Redis/Sessions'], 64, '"Sessions" is not a valid application name'],
     [
-      ['restorejob', '--backup', BACKUP_NAME, '-n', 'shop'],
-      1,
-      'import backups -n shop --from-namespace tenant-shop',
-    ],
-    [['restorejob', '--backup', 'x', '--target', 'sessions'], 64, 'use KIND/NAME, such as Redis/sessions'],
-    [
-      ['restorejob', '--backup', 'x', '--target', 'Redis/Sessions'],
-      64,
-      '"Sessions" is not a valid application name',
-    ],
-    [
-      ['restorejob', '--backup', BACKUP_NAME, '--target', 'Postgres/sessions'],
+      [`backup/${BACKUP_NAME}`, '--target', 'Postgres/sessions'],
       1,
       '--target is a Postgres, but Backup sessions-before-upgrade contains a Redis of apps.cozystack.io',
     ],
     [
-      ['restorejob', '--backup', BACKUP_NAME, '--target', 'Redis.redis.example.net/sessions'],
+      [`backup/${BACKUP_NAME}`, '--target', 'Redis.redis.example.net/sessions'],
       1,
       '--target is a Redis of redis.example.net, but',
     ],
-    [['restorejob', '--backup', 'x', '--name', 'r'.repeat(56)], 64, 'at most 55 are allowed'],
-    [['restorejob', '--backup', 'x', '--name', 'Undo'], 64, '--name'],
-    [['restorejob'], 64, 'run restorejob requires --backup NAME'],
-    [['restorejob', 'x', '--backup', 'x'], 64, 'unexpected argument "x"'],
-    [['restorejob', '--backup', 'x', '--dry-run=server'], 64, 'requires a cluster'],
+    [['backup/x', '--name', 'r'.repeat(56)], 64, 'at most 55 are allowed'],
+    [['backup/x', '--name', 'Undo'], 64, '--name'],
+    [['backup/x', '--backup-first', '--without-undo'], 64, 'use either'],
+    [['backup/x', '--dry-run=server'], 64, 'requires a cluster'],
   ])('rejects the arguments %j', async (argv, code, message) => {
-    const result = await minutehand('run', ...argv);
+    const result = await minutehand('restore', ...argv, '--yes');
     expect(result.code).toBe(code);
     expect(result.stderr).toContain(message);
   });
@@ -203,7 +193,7 @@ function redis(name: string): KubeObject {
   };
 }
 
-describe('run restorejob on a cluster', () => {
+describe('restore backup/NAME on a cluster', () => {
   let server: FakeApiServer;
   beforeAll(async () => {
     server = await fakeApiServer({ kinds: [BACKUP, BACKUP_JOB, RESTORE_JOB, REDIS, CONFIG_MAP] });
@@ -223,7 +213,9 @@ describe('run restorejob on a cluster', () => {
   async function restore(...argv: readonly string[]): Promise<CliResult> {
     const cwd = await temporaryFolder({ 'my kubeconfig': plainKubeconfig(server.url) });
     const where = ['--kubeconfig', `${cwd}/my kubeconfig`, '--context', 'test', '-n', 'shop'];
-    const result = await runMinutehand(['run', 'restorejob', ...argv, ...where, ...NOW], { cwd });
+    const result = await runMinutehand(['restore', ...argv, '--yes', '--without-undo', ...where, ...NOW], {
+      cwd,
+    });
     return {
       ...result,
       stderr: withoutSource(result.stderr),
@@ -257,13 +249,12 @@ describe('run restorejob on a cluster', () => {
   });
 
   test('prints an explain command with the same kubeconfig and context', async () => {
-    expect(await restore('--backup', 'sessions-1', '--target', 'redis/staging', '--name', 'undo')).toEqual({
+    expect(await restore('backup/sessions-1', '--target', 'redis/staging', '--name', 'undo')).toEqual({
       code: 0,
       stderr: '',
-      stdout:
-        'RestoreJob shop/undo was created. It overwrites the data of Redis staging of apps.cozystack.io. ' +
-        'To follow it: minutehand explain restorejob/undo -n shop ' +
-        "--kubeconfig '/home/me/my kubeconfig' --context test\n",
+      stdout: expect.stringContaining(
+        "RestoreJob shop/undo was created. To follow it: minutehand explain restorejob/undo -n shop --kubeconfig '/home/me/my kubeconfig' --context test\n",
+      ),
     });
   });
 
@@ -277,28 +268,26 @@ describe('run restorejob on a cluster', () => {
     server.put({ apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { 'config.yaml': text } });
     const warning =
       'warning: the ticks will not run this request until you set jobDriver: manage in their configuration\n';
-    expect(await restore('--backup', 'sessions-1')).toMatchObject({ code: 0, stderr: warns ? warning : '' });
+    expect(await restore('backup/sessions-1')).toMatchObject({ code: 0, stderr: warns ? warning : '' });
   });
 
-  test('shows the object that the server checked', async () => {
-    const { stdout } = await restore('--backup', 'sessions-1', '--name', 'undo', '--dry-run=server');
-    const [said, shown = ''] = stdout.split('\n\n');
-    expect(said).toBe(
-      'RestoreJob shop/undo was checked by the server; nothing was stored. It overwrites the data of Redis sessions of apps.cozystack.io.',
-    );
-    expect(parse(shown)).toMatchObject({ kind: 'RestoreJob', spec: { backupRef: { name: 'sessions-1' } } });
+  test('a dry run on the server stores nothing', async () => {
+    const { code, stdout } = await restore('backup/sessions-1', '--name', 'undo', '--dry-run=server');
+    expect([code, stdout]).toEqual([0, expect.stringContaining('nothing was restored')]);
+    expect((await restore('backup/sessions-1', '--name', 'undo')).code).toBe(0);
   });
 
   test('rejects a target that does not exist', async () => {
-    expect(await restore('--backup', 'sessions-1', '--target', 'Redis/stagin')).toEqual({
+    expect(await restore('backup/sessions-1', '--target', 'Redis/stagin')).toMatchObject({
       code: 1,
-      stdout: '',
-      stderr: 'error: --target: Redis stagin of apps.cozystack.io in namespace shop does not exist\n',
+      stderr: expect.stringContaining(
+        '--target: Redis stagin of apps.cozystack.io in namespace shop does not exist',
+      ),
     });
   });
 
   test("only warns if the Backup's own application no longer exists", async () => {
-    const { code, stderr } = await restore('--backup', 'gone-1');
+    const { code, stderr } = await restore('backup/gone-1');
     expect([code, stderr]).toEqual([
       0,
       'warning: Redis gone of apps.cozystack.io in namespace shop does not exist\n',
@@ -306,7 +295,7 @@ describe('run restorejob on a cluster', () => {
   });
 
   test('rejects a target whose kind the cluster does not serve', async () => {
-    const { code, stderr } = await restore('--backup', 'queue-1', '--target', 'Kafka/other');
+    const { code, stderr } = await restore('backup/queue-1', '--target', 'Kafka/other');
     expect(code).toBe(1);
     expect(stderr).toContain('the cluster does not serve this kind');
   });
@@ -315,17 +304,19 @@ describe('run restorejob on a cluster', () => {
     'requires --despite-running if %s cannot be listed',
     async (plural) => {
       server.configure({ isForbidden: ({ resource }) => resource === plural });
-      const { code, stdout, stderr } = await restore('--backup', 'sessions-1', '--dry-run=client');
-      expect([code, stdout]).toEqual([3, '']);
-      expect(stderr).toMatch(new RegExp(`^error: ${plural} could not be read: .+; use --despite-running\n$`));
-      const anyway = await restore('--backup', 'sessions-1', '--dry-run=client', '--despite-running');
+      const { code, stderr } = await restore('backup/sessions-1', '--dry-run=client');
+      expect(code).toBe(1);
+      expect(stderr).toMatch(
+        new RegExp(`^error: .*: ${plural} could not be read: .+; use --despite-running\n$`),
+      );
+      const anyway = await restore('backup/sessions-1', '--dry-run=client', '--despite-running');
       expect(anyway.code).toBe(0);
     },
   );
 
   test('only warns if reading the target is forbidden', async () => {
     server.configure({ isForbidden: ({ resource }) => resource === 'redises' });
-    const { code, stderr } = await restore('--backup', 'sessions-1', '--target', 'Redis/stagin');
+    const { code, stderr } = await restore('backup/sessions-1', '--target', 'Redis/stagin');
     expect(code).toBe(0);
     expect(stderr).toMatch(/^warning: cannot check whether Redis stagin .* lacks permission to get redises/);
   });

@@ -112,12 +112,12 @@ test.each([
   const [{ fix }] = renamed({ strategy }, to)
     .nights(1, { ...EMPTY, strategy })
     .findings();
-  expect(fix).toContain(`run minutehand restore backup/db-30065940 -n shop --target ${flags} --backup-first`);
+  expect(fix).toContain(`run minutehand restore backup/db-30065940 -n shop --target ${flags}`);
 });
 
 test('a rename of a Cluster keeps the exact mode in the printed restore', () => {
   const series = new Series().retarget(CLUSTER).nights(1).retarget({ name: 'new' }).nights(1, EMPTY);
-  expect(series.findings()[0].fix).toContain('--target Cluster.postgresql.cnpg.io/new --backup-first');
+  expect(series.findings()[0].fix).toContain('--target Cluster.postgresql.cnpg.io/new');
 });
 
 describe('retention after a rename', () => {

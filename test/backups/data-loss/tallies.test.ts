@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compareTallies, halvingOf, parseTally } from '#backups/data-loss/tallies.ts';
+import { halvingOf, parseTally } from '#backups/data-loss/tallies.ts';
 
 test.each([
   ['shop=3x2 40x1', ['shop', [40, 3, 3]]],
@@ -27,24 +27,4 @@ test.each([
   ['only the largest table, whose match the next one takes', [900, 80, 7, 1, 1], [80, 7, 1, 1], undefined],
 ])('a halving of %s', (_, earlier, later, expected) => {
   expect(halvingOf(earlier, later)).toEqual(expected);
-});
-
-const backup = (databases, ...tallies) => ({ contents: { databases, tallies } });
-
-test.each([
-  ['both have tallies', backup(['a'], 'a=9x5'), backup(['a'], 'a=9x5'), [], true],
-  [
-    'one of two is emptied',
-    backup(['a', 'b'], 'a=9x5', 'b=9x5'),
-    backup(['a', 'b'], 'a=9x5', 'b='),
-    ['b'],
-    true,
-  ],
-  ['a database is gone', backup(['a', 'b'], 'a=9x5', 'b=9x5'), backup(['a'], 'a=9x5'), [], true],
-  ['the earlier has no tally', backup(['a']), backup(['a'], 'a='), [], false],
-  ['the later has no tally', backup(['a'], 'a=9x5'), backup(['a']), [], false],
-  ['the later has no contents', backup(['a'], 'a=9x5'), {}, [], false],
-])('two Backups are compared where %s', (_, earlier, later, emptied, isComplete) => {
-  const result = compareTallies(earlier, later);
-  expect([[...result.halvings.keys()], result.isComplete]).toEqual([emptied, isComplete]);
 });

@@ -26,7 +26,7 @@ test.each([
 });
 
 test('the error for a Backup without proof of completion names the annotation that recovers it', async () => {
-  const restore = 'run restorejob --backup till-july -f case.yaml --state state --now 2026-09-10T12:00:10Z';
+  const restore = 'restore backup/till-july --yes -f case.yaml --state state --now 2026-09-10T12:00:10Z';
   write('case.yaml', caseText('restored-backup'));
   const { code, stderr } = await run(restore);
   expect(code).toBe(1);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { lossEvidence } from '#backups/plan/loss-evidence.ts';
 import { keyOf } from '#core/object/key.ts';
-import { inert } from '#health/render/notify/notification.ts';
+import { inert } from '#health/render/notify/inert.ts';
 import { LOST, Series } from '#test/backups/support/series.ts';
 import { WatchedCluster } from './support/watched-site.ts';
 
@@ -100,6 +100,6 @@ test("a webhook's shortened alert about a move to an operator has the sizes and 
   series.retarget({ apiGroup: 'postgresql.cnpg.io', kind: 'Cluster', name: 'nextcloud-db' }).nights(1, EMPTY);
   const [{ message }] = lossEvidence(series.judge()).problems;
   expect(inert(message)).toMatch(
-    /from 390.6 KiB to 8.8 KiB.*….*run minutehand restore [^…]* --backup-first$/,
+    /from 390.6 KiB to 8.8 KiB.*….*run minutehand restore [^…]* --target [^…]*$/,
   );
 });

@@ -105,7 +105,7 @@ test('a later restore test does not inherit the overrides of an earlier one', as
   expect(verificationOf(site.first('Backup')).verification?.result).toBe('Passed');
 });
 
-test.each([`run restorejob --backup ${BACKUP}`, `verify backup/${BACKUP}`])(
+test.each([`restore backup/${BACKUP} --yes`, `verify backup/${BACKUP}`])(
   '%s passes --parameter to the Job, and rejects a value that no class has',
   async (line) => {
     const site = await siteWith({ image: 'old' }, { image: 'new' });
@@ -127,7 +127,7 @@ test.each([`run restorejob --backup ${BACKUP}`, `verify backup/${BACKUP}`])(
       stderr: expect.stringContaining('BackupClass'),
     });
     const { code, stderr } = await run(`${line} --parameter image=new`);
-    expect([code, stderr.includes('A restore needs 2 GiB.')]).toEqual([0, line.startsWith('run')]);
+    expect([code, stderr.includes('A restore needs 2 GiB.')]).toEqual([0, line.startsWith('restore')]);
     expect((await run('plan -o json')).stdout).toContain('"image": "new"');
   },
 );

@@ -110,19 +110,28 @@ test('a Plan that now names another application advises a backup, and says that 
   expect((await site.health()).message).toMatch(/earlier one stay; run minutehand run plan\/nightly -n shop/);
 });
 
-const rebuilt = () => new Series().nights(1, { size: 400_000 }).rebuild();
+const TALLIED = { contents: { databases: ['orders'], tallies: ['orders=40x6'] } };
+const rebuilt = () => new Series().nights(1, { size: 400_000, ...TALLIED }).rebuild();
 
 test.each([
   ['no undo Backup', 'may be empty', rebuilt().nights(1, { size: 500_000 })],
   ['a smaller undo Backup', 'may be empty', rebuilt().undo({ size: 300_000 })],
-  ['a larger undo Backup', 'has probably survived', rebuilt().undo({ size: 500_000 })],
+  ['a larger undo Backup without a tally', 'may be empty', rebuilt().undo({ size: 500_000 })],
+  ['an undo Backup with the same tally', 'has probably survived', rebuilt().undo(TALLIED)],
   [
-    'a larger undo Backup and then a smaller Backup',
+    'such an undo Backup and then a collapse',
     'may be empty',
-    rebuilt().undo({ size: 500_000 }).nights(1, { size: 300_000 }),
+    rebuilt().undo(TALLIED).nights(1, { size: 100_000 }),
   ],
 ])('after a rebuild with %s, the application %s', (_title, words, series) => {
   expect(series.findings()).toMatchObject([
     { code: 'BackupNotRestored', what: expect.stringContaining(words) },
   ]);
+});
+
+test.each([
+  ['has collapsed', 'restore --lost', 100_000],
+  ['shows nothing', 'restore backup/', 400_000],
+])('after a rebuild with an undo Backup that %s, the advice is %s', (_title, command, size) => {
+  expect(rebuilt().undo({ size }).findings()[0].fix).toContain(command);
 });

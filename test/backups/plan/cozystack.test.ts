@@ -97,8 +97,8 @@ test('suspend does not promise that an observed Plan stops', async () => {
   ]);
 });
 
-test('run restorejob names the admission policy if the manifests show Cozystack', async () => {
-  const line = 'run restorejob --backup sessions-1 --state restore --now 2026-12-26T13:00:00Z';
+test('restore names the admission policy if the manifests show Cozystack', async () => {
+  const line = 'restore backup/sessions-1 --yes --state restore --now 2026-12-26T13:00:00Z';
   expect(await run(line, 'backup.yaml')).toMatchObject({
     code: 0,
     stderr: expect.stringContaining('cozystack-restores'),

@@ -4,6 +4,7 @@ import { unresolvedLosses } from '#backups/restore/restore-choice.ts';
 import { keyOf } from '#core/object/key.ts';
 import { BackupCluster, nameOf } from '#test/backups/driver/support/site.ts';
 import { Series } from '#test/backups/support/series.ts';
+import { mergePatched } from '#test/fakes/api-server/update.ts';
 
 const holding = (...databases: string[]) => ({ contents: { databases } });
 const selecting = (databases: string) => ({ 'parameter.databases': databases });
@@ -119,7 +120,16 @@ describe("a tick's record of a restore", () => {
     expect(await restoredBackups(site)).toEqual(['nightly-29455200', 'offsite-29456640']);
   });
 
-  test('without a rebuild, it is only on the restored Backup', async () => {
+  test("after a loss, it is also on the twin's last Backup with the data", async () => {
+    const site = await threePlans();
+    for (const backup of site.all('Backup')) {
+      const sizeBytes = nameOf(backup).endsWith('29455200') ? 400_000 : 900;
+      site.store.edit(keyOf(backup), (old) => mergePatched(old, { status: { artifact: { sizeBytes } } }));
+    }
+    expect(await restoredBackups(site)).toEqual(['nightly-29455200', 'offsite-29455200']);
+  });
+
+  test('without a rebuild or a loss, it is only on the restored Backup', async () => {
     expect(await restoredBackups(await threePlans())).toEqual(['nightly-29455200']);
   });
 });

@@ -60,14 +60,13 @@ test('a SQLite Backup without a Plan keeps an image whose name no class has', ()
 test.each([
   ['forum', false],
   ['files', true],
-])('run restorejob with the Backup of %s from 0.3.0 says "not atomic": %s', async (application, isSaid) => {
+])('restore with the Backup of %s from 0.3.0 says "not atomic": %s', async (application, isSaid) => {
   const [backup, cwd] = [backupOf('0.3.0', application), await temporaryFolder()];
   await writeFile(join(cwd, 'backup.json'), JSON.stringify(backup));
   const argv = [
-    'run',
-    'restorejob',
-    '--backup',
-    backup.metadata.name,
+    'restore',
+    `backup/${backup.metadata.name}`,
+    '--yes',
     '-f',
     'backup.json',
     '--dry-run=client',

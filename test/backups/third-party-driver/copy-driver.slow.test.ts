@@ -117,7 +117,7 @@ test('a third-party driver backs up for a Plan and restores, and Minutehand does
   expect(JSON.parse(listed.stdout).backups).toMatchObject([{ name, phase: 'Ready', plan: 'books' }]);
 
   await writeFile(join(state, LEDGER), JSON.stringify({ ...EXTERNAL_OBJECTS[LEDGER], spec: { rows: [] } }));
-  const asked = await minutehand('2026-11-29T15:05:00Z', 'run', 'restorejob', '--backup', name);
+  const asked = await minutehand('2026-11-29T15:05:00Z', 'restore', `backup/${name}`, '--yes');
   expect(asked).toMatchObject({ code: 0, stderr: '' });
   const restoring = await snapshot(state);
   await minutehand('2026-11-29T15:05:10Z', 'reconcile');

@@ -79,7 +79,7 @@ const CASES: readonly (readonly [line: string, words: readonly string[], head?: 
   ['simulate j', ['jobs/', 'job/']],
   ['simulate backupj', []],
   ['suspend backupj', []],
-  ['run rest', ['restorejob']],
+  ['run rest', []],
   ['explain cronjob/', []],
   ['explain cronjob x y', []],
   ['completion ', ['bash', 'zsh', 'fish']],

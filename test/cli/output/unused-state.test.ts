@@ -52,7 +52,7 @@ describe('the default state directory', () => {
     ['run', 'etcddefragpolicy/other'],
     ['run', 'cj/broken'],
     ['run', 'etcddefragpolicy/p', '--dry-run=client'],
-    ['run', 'restorejob', '--backup', 'none'],
+    ['restore', 'backup/none', '--yes'],
     ['backfill', 'etcddefragpolicy/other', '--from', '2026-06-09T00:00:00Z'],
     ['backfill', 'etcddefragpolicy/p', '--from', '2026-12-09T00:00:00Z'],
     ['backfill', 'etcddefragpolicy/p', '--from', '2026-06-09T00:00:00Z', '--dry-run=client'],

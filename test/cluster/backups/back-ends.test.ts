@@ -44,7 +44,7 @@ async function define() {
   const newest = async () => (await site.points()).at(-1);
   async function restored({ key }): Promise<string> {
     await services.sql('DELETE FROM orders');
-    await site.minutehand(`run restorejob --backup ${key.name}`);
+    await site.minutehand(`restore backup/${key.name} --yes --without-undo`);
     expect(await site.work()).toEqual([]);
     expect(new Set(await site.phases(RESTORE_JOB))).toEqual(new Set(['Succeeded']));
     return services.sql('SELECT storage FROM orders');

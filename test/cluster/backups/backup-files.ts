@@ -134,7 +134,7 @@ export function defineFileTests(setUp: () => { site: Site; bin: string }): void 
       [{ uri: `s3://backups/../shop/${fileOf('orders-8')}` }, 'names no file'],
     ] as const;
     for (const [index, [fields]] of rows.entries()) await store(`orders-${index}`, fields);
-    await site.minutehand('run restorejob --backup orders-3');
+    await site.minutehand('restore backup/orders-3 --yes --without-undo');
     await store('orders-4', { namespace: 'default' });
     onTestFinished(() => site.kubectl('delete restorejobs --all'));
     onTestFinished(() => site.kubectl('delete backups --all -n default'));

@@ -25,7 +25,7 @@ const endPod = (name: string) => setPod(name, 'Failed', { terminated: { exitCode
 
 /** Returns the name of the pod. Only a pod on a node gets its grace period. */
 async function startRestore(restore: string): Promise<string> {
-  await site.minutehand(`run restorejob --backup old --name ${restore}`);
+  await site.minutehand(`restore backup/old --yes --without-undo --name ${restore}`);
   await tick();
   const name = await until('the pod exists', async () =>
     (await site.list(POD)).map(({ metadata }) => metadata.name).find((one) => one.startsWith(restore)),

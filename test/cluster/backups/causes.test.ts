@@ -8,7 +8,6 @@ import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { create, patchStatus, read } from '#test/cluster/world/api.ts';
 import { isWrite, lineOf, requestsSentTo } from '#test/cluster/world/sent.ts';
-import { runMinutehand } from '#test/support/run-cli.ts';
 import { installSite, SERVER_OPTIONS, type Site } from './site.ts';
 
 const NO_SECRET = 'CreateContainerConfigError: secret "orders-backup" not found';
@@ -168,7 +167,7 @@ function defineJobsOfBackups() {
       );
       return stderr.includes('quota') || undefined;
     });
-    await site.minutehand('run restorejob --backup old --name undo');
+    await site.minutehand('restore backup/old --yes --without-undo --name undo');
     await tick();
     await until('the controller reports', async () =>
       (await site.kubectl('get events')).includes('FailedCreate') ? true : undefined,
@@ -176,35 +175,15 @@ function defineJobsOfBackups() {
     expect((await tick()).lists).toEqual(['pods?', 'Warning']);
     expect(await explain('restorejob/undo')).toMatch(/: running .*FailedCreate: .*exceeded quota: full/);
     expect((await tick()).writes).toEqual([]);
-    expect((await site.run('run restorejob --backup old --name again')).code).toBe(3);
+    expect((await site.run('restore backup/old --yes --without-undo --name again')).code).toBe(1);
     await site.kubectl('delete job undo-restore');
     await site.kubectl('delete quota full');
     await tick();
     expect((await ready(RESTORE_JOB, 'undo')).message).toMatch(/will not be recreated.*exceeded quota/);
   });
 
-  test.each([
-    ['', false, 1, 1],
-    ['', true, 1, 0],
-    ['-n shop', false, 0, 0],
-  ])(
-    'at a terminal in another namespace, a restore with "%s" and the answer %s asks %i times and exits with %i',
-    async (flags, answer, asked, code) => {
-      const questions = [];
-      const confirm = async (question) => questions.push(question) && answer;
-      const line = `run restorejob --backup old --name asked --kubeconfig ${site.server.kubeconfig} ${flags}`;
-      expect((await runMinutehand(line.trim().split(' '), { confirm })).code).toBe(code);
-      expect(questions).toEqual(
-        Array(asked).fill(expect.stringMatching(/StatefulSet orders.* in namespace shop/)),
-      );
-      expect((await site.kubectl('delete restorejob asked --ignore-not-found')).includes('deleted')).toBe(
-        code === 0,
-      );
-    },
-  );
-
   test("a restore with --wait prints each phase and its pod's cause once, while it waits", async () => {
-    const waited = site.run('run restorejob --backup old --name watched --wait');
+    const waited = site.run('restore backup/old --yes --without-undo --name watched --wait');
     await until(
       'it exists',
       async () => (await site.kubectl('get restorejobs')).includes('watched') || undefined,
@@ -222,7 +201,7 @@ function defineJobsOfBackups() {
   });
 
   test('once the pod of a restore has succeeded, --wait says that a tick records the result', async () => {
-    const waited = site.run('run restorejob --backup old --name done --wait');
+    const waited = site.run('restore backup/old --yes --without-undo --name done --wait');
     await until(
       'it exists',
       async () => (await site.kubectl('get restorejobs')).includes('done') || undefined,

@@ -38,7 +38,7 @@ export async function backUp(tenant: Tenant): Promise<readonly Step[]> {
 }
 
 export async function restore(tenant: Tenant, backup: string): Promise<readonly Step[]> {
-  const made = await minutehand(tenant, 'run', 'restorejob', '--backup', backup);
+  const made = await minutehand(tenant, 'restore', `backup/${backup}`, '--yes', '--without-undo');
   if (made.code !== 0) throw new Error(made.stdout + made.stderr);
   const started = await step(tenant, 'the Job is created');
   await endPods(tenant);

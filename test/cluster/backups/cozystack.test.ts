@@ -44,7 +44,16 @@ async function cozystackFails(name: string, query = ''): Promise<number> {
 
 /** Starts the command, and returns once its RestoreJob exists. */
 async function startRestore(name: string, ...flags: string[]) {
-  const ended = minutehand(tenant, 'run', 'restorejob', '--backup', backup, '--name', name, ...flags);
+  const ended = minutehand(
+    tenant,
+    'restore',
+    `backup/${backup}`,
+    '--yes',
+    '--without-undo',
+    '--name',
+    name,
+    ...flags,
+  );
   await until('the RestoreJob exists', async () =>
     (await restoreJobs(tenant)).find((one) => one.name === name),
   );
@@ -77,7 +86,7 @@ describeOnServer(
       );
     });
 
-    test('without the admission policy, run restorejob exits with 1 and names it', async () => {
+    test('without the admission policy, restore exits with 1 and names it', async () => {
       const { ended } = await startRestore('unprotected', '--wait', '1m');
       expect(await cozystackFails('unprotected')).toBe(200);
       expect(await ended).toMatchObject({

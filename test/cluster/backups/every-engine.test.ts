@@ -112,7 +112,7 @@ async function define() {
     /** Runs a restore that fails under the real Job controller. Returns the number of its pods, and its message. */
     async function failRestore(flags: string) {
       const tick = await installedTick();
-      await minutehand(`run restorejob --backup ${backup.name} -n shop ${flags}`.trim());
+      await minutehand(`restore backup/${backup.name} --yes --without-undo -n shop ${flags}`.trim());
       await tick();
       const { metadata } = (await restores()).find(({ status }) => status.phase === 'Running');
       const controller = await server.controllerManager(['job-controller']);

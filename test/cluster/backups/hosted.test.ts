@@ -138,7 +138,7 @@ async function define() {
       'orders-copy',
       copy.env.PGPORT,
     );
-    const restore = `run restorejob --backup ${backup} -n shop`;
+    const restore = `restore backup/${backup} --yes --without-undo -n shop`;
     await minutehand(restore);
     await minutehand(`${restore} --name copy --target service/orders-copy --parameter capacity=20Gi`);
     await finishRestores();
@@ -163,7 +163,7 @@ async function define() {
     const backup = await backUp('catalog');
 
     await mysql.sql('DELETE FROM item; CREATE TABLE later (id int)', 'catalog');
-    await minutehand(`run restorejob --backup ${backup} -n shop`);
+    await minutehand(`restore backup/${backup} --yes --without-undo -n shop`);
     await finishRestores();
     expect(await mysql.state()).toEqual(original);
   });

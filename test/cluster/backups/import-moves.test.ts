@@ -68,9 +68,7 @@ function defineWriters() {
     const { stdout } = await run();
     expect(stdout).toMatch(/aaaaaaaa \(prod\) +shop +orders +2 /);
     expect(stdout.match(/^.*minutehand restore.*-n shop/gm).sort()).toEqual(
-      ['aaaaaaaa', 'bbbbbbbb'].map(
-        (id) => `  #   minutehand restore --lost --backup-first --writer ${id} -n shop`,
-      ),
+      ['aaaaaaaa', 'bbbbbbbb'].map((id) => `  #   minutehand restore --lost --writer ${id} -n shop`),
     );
     expect(await result('--own --writer aaaaaaaa')).toMatchObject({ code: 0, states: 'owned owned' });
     expect(await result('--own --writer bbbbbbbb')).toMatchObject({ code: 3, states: 'refused refused' });

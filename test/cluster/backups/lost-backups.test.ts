@@ -50,7 +50,7 @@ async function nextCheck() {
 
 async function restore(name: string) {
   await postgres.sql('TRUNCATE item', 'shop');
-  await site.minutehand(`run restorejob --backup ${name}`);
+  await site.minutehand(`restore backup/${name} --yes --without-undo`);
   expect(await site.work()).toEqual([]);
   expect(await postgres.sql('SELECT count(*) FROM item', 'shop')).toBe('1');
 }

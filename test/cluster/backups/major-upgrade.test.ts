@@ -116,7 +116,7 @@ async function backUpAndUpgrade(_name: string, sql: string) {
     await upgraded.sql(DAMAGE, 'shop', 'app');
     expect((await state()).readable).not.toEqual(expected.readable);
     secrets['orders-restore'] = connection(upgraded, role);
-    await withNewImage(`run restorejob --backup ${key.name}`);
+    await withNewImage(`restore backup/${key.name} --yes --without-undo`);
     expect(await state(), role).toEqual(expected);
   }
 }

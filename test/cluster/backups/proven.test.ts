@@ -50,7 +50,7 @@ async function install(server, now?: number) {
 const runTests = () => site.work({ 'backup-s3': services.secrets['backup-s3'] });
 
 async function restore(name: string) {
-  await site.minutehand(`run restorejob --backup ${name}`);
+  await site.minutehand(`restore backup/${name} --yes --without-undo`);
   expect(await site.work()).toEqual([]);
 }
 
@@ -160,9 +160,7 @@ function defineMistakes() {
     });
     await annotate('accept-size=2100-01-01T00:00:00Z');
     await site.kubectl('delete backups --all');
-    expect((await site.run('import backups')).stdout).toContain(
-      '#  minutehand restore plan/orders --backup-first',
-    );
+    expect((await site.run('import backups')).stdout).toContain('#  minutehand restore plan/orders');
     await site.kubectl('delete jobs --all');
   });
 
@@ -258,7 +256,7 @@ function defineRecovery() {
       metadata: { name: 'from-git' },
       spec: { backupRef: { name: 'orders-29000000' } },
     });
-    expect((await site.run('import backups')).stdout).toContain('restore --lost --backup-first -n shop');
+    expect((await site.run('import backups')).stdout).toContain('restore --lost -n shop');
     await restore(lost.key.name);
     expect(await state()).toEqual(before);
     expect(await site.phases(RESTORE_JOB)).toEqual(['Pending', 'Succeeded']);

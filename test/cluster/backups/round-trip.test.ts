@@ -28,7 +28,8 @@ async function install(server: ApiServer): Promise<void> {
 }
 
 async function restoreAll(): Promise<string[]> {
-  for (const { key } of await site.points()) await site.minutehand(`run restorejob --backup ${key.name}`);
+  for (const { key } of await site.points())
+    await site.minutehand(`restore backup/${key.name} --yes --without-undo`);
   return site.work();
 }
 
@@ -222,7 +223,8 @@ function defineStorageTest(): void {
       await site.kubectl('-n stage create -f -', { ...application, metadata: { name: metadata.name } });
     await inStage(`import backups --from-namespace shop --source ${services.claims.backups}`);
     await inStage('reconcile');
-    for (const { key } of await site.points()) await inStage(`run restorejob --backup ${key.name}`);
+    for (const { key } of await site.points())
+      await inStage(`restore backup/${key.name} --yes --without-undo`);
     await inStage('reconcile');
     expect(await runJobs(server, 'stage', secrets, now, services.claims)).toEqual([]);
     expect(await readData()).toEqual(data);

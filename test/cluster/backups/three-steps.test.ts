@@ -89,7 +89,7 @@ function define() {
     ['order', true],
     ['orders', false],
   ])('a dry run for the database %s warns that the Backup lacks it: %s', async (name, warns) => {
-    const line = `run restorejob --backup ${(await items('backups'))[0].metadata.name} -n shop --parameter database=${name} --dry-run=client`;
+    const line = `restore backup/${(await items('backups'))[0].metadata.name} --yes --without-undo -n shop --parameter database=${name} --dry-run=client`;
     const { code, stderr } = await runInProcess([...line.split(' '), '--kubeconfig', server.kubeconfig]);
     expect([code, stderr.includes(`does not list the database ${name}`)]).toEqual([0, warns]);
   });
@@ -97,9 +97,9 @@ function define() {
   test('one command restores one of the databases', async () => {
     for (const name of DATABASES) await sqlIn(name, 'DELETE FROM notes');
     const confirmation = await minutehand(
-      `run restorejob --backup ${(await items('backups'))[0].metadata.name} -n shop --parameter database=orders`,
+      `restore backup/${(await items('backups'))[0].metadata.name} --yes --without-undo -n shop --parameter database=orders`,
     );
-    expect(confirmation).toContain('It overwrites only the database orders in StatefulSet db-postgresql');
+    expect(confirmation).toContain('Overwrites:  only the database orders in StatefulSet db-postgresql');
     await work(secrets);
     expect(await Promise.all(DATABASES.map((name) => sqlIn(name, 'TABLE notes')))).toEqual([
       '',
@@ -141,7 +141,7 @@ function define() {
   });
 
   test('with --wait, the warning about an unknown capacity is printed once, before the result', async () => {
-    const line = `run restorejob --backup ${(await items('backups'))[0].metadata.name} -n shop --name waited --despite-running --wait 1s`;
+    const line = `restore backup/${(await items('backups'))[0].metadata.name} --yes --without-undo -n shop --name waited --despite-running --wait 1s`;
     const { code, stderr } = await runInProcess([...line.split(' '), '--kubeconfig', server.kubeconfig]);
     await kubectl('delete restorejob waited');
     expect([code, stderr.match(/--parameter capacity/g).length]).toEqual([3, 1]);
@@ -151,7 +151,7 @@ function define() {
   test('a capacity that only the Plan states ends that warning', async () => {
     await kubectl('annotate plan db minutehand.dev/parameter.capacity=20Gi');
     const { name } = (await items('backups')).find(({ spec }) => spec.planRef).metadata;
-    const line = `run restorejob --backup ${name} -n shop --despite-running --dry-run=client`;
+    const line = `restore backup/${name} --yes --without-undo -n shop --despite-running --dry-run=client`;
     const { code, stderr } = await runInProcess([...line.split(' '), '--kubeconfig', server.kubeconfig]);
     await kubectl('annotate plan db minutehand.dev/parameter.capacity-');
     expect([code, stderr]).toEqual([0, expect.not.stringContaining('--parameter capacity')]);

@@ -137,7 +137,7 @@ function define() {
     const { config, account } = await installedAccount();
     const tick = `${name}=${secret[valueFrom.secretKeyRef.key]} minutehand reconcile --config ${config} --kubeconfig ${account}`;
     await services.sql('DELETE FROM items', 'orders');
-    await minutehand('restore plan/db -n shop --yes');
+    await minutehand('restore plan/db -n shop --yes --without-undo');
     await work(tick);
     expect(await services.sql('TABLE items', 'orders')).toBe('7');
     expect(received.map(({ path }) => path)).toEqual(['/UUID']);

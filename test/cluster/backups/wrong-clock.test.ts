@@ -83,7 +83,7 @@ function define() {
     // The server has no garbage collector.
     await site.kubectl('delete jobs --all');
     await services.sql('DELETE FROM orders');
-    await site.minutehand(`run restorejob --backup ${kept.key.name}`);
+    await site.minutehand(`restore backup/${kept.key.name} --yes --without-undo`);
     expect(await site.work()).toEqual([]);
     expect(await services.sql('TABLE orders')).toBe('early');
 

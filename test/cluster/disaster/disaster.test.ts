@@ -84,9 +84,7 @@ async function define() {
     await databases.wiki('CREATE TABLE app.drafts AS SELECT * FROM app.pages');
     const [before, alerts] = [await databases.state(), cluster.alerts()];
     const wrong = stored().find(({ plan, takenAt }) => plan === 'wiki' && nightOf(takenAt) === 2);
-    const { stdout } = await cluster.complete(
-      `restore backup/${wrong.name} -n shop --backup-first --yes --wait 1h`,
-    );
+    const { stdout } = await cluster.complete(`restore backup/${wrong.name} -n shop --yes --wait 1h`);
     expect((await databases.state()).wiki).not.toEqual(before.wiki);
     const [, undo] = /To undo it: minutehand (.*) --kubeconfig/.exec(stdout);
     await cluster.complete(`${undo} --yes --wait 1h`);
@@ -118,7 +116,7 @@ async function define() {
     const imported = await rebuilt.minutehand(IMPORT);
     expect(imported).toMatchObject({
       code: 0,
-      stdout: expect.stringContaining('minutehand restore --lost --backup-first'),
+      stdout: expect.stringContaining('minutehand restore --lost'),
     });
     expect(await rebuilt.items('restorejobs')).toEqual([]);
     await recoverTwice(rebuilt, original);
@@ -156,7 +154,7 @@ async function define() {
     await target.complete(IMPORT);
     const rehearsal = await target.complete(`${RESTORE} --yes`, 3);
     expect(rehearsal.stdout).toMatch(/^In the cluster https:\S+ \(context \S+\):/);
-    expect(rehearsal.stderr).toContain('Plan shop/visits: the application has probably survived');
+    expect(rehearsal.stderr).toContain('Plan shop/visits: Minutehand cannot tell whether');
     expect(await data()).toEqual(morning);
 
     await databases.fill('evening', 7);

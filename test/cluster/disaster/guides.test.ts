@@ -71,7 +71,7 @@ async function define() {
     rebuilt.wait(6);
     expectShown('disaster-recovery', [
       await rebuilt.output('import backups'),
-      await rebuilt.output('restore --lost -A --backup-first --dry-run=client'),
+      await rebuilt.output('restore --lost -A --dry-run=client'),
     ]);
     await rebuilt.lose();
 
@@ -84,9 +84,7 @@ async function define() {
 
     const [{ takenAt }] = (await shop.json('get backups -n shop')).backups;
     const before = `${takenAt.slice(0, 13)}:00:00Z`;
-    const restored = await shop.output(
-      `restore plan/db -n shop --before ${before} --backup-first --wait 30m --yes`,
-    );
+    const restored = await shop.output(`restore plan/db -n shop --before ${before} --wait 30m --yes`);
     const [{ metadata }] = await shop.items('restorejobs');
     expectShown('restore', [restored, await shop.output(`explain restorejob/${metadata.name} -n shop`)]);
   }, 900_000);

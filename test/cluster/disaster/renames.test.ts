@@ -8,7 +8,7 @@ import { NIGHTLY, startCluster } from './cluster.ts';
 
 const STATEFUL_SET = { apiGroup: 'apps', kind: 'StatefulSet' };
 const CLUSTER = { apiGroup: 'postgresql.cnpg.io', kind: 'Cluster' };
-const RESTORE_LOST = 'restore --lost -A --backup-first --wait 1h';
+const RESTORE_LOST = 'restore --lost -A --wait 1h';
 const ROWS = "SELECT count(*), md5(string_agg(id || note, ',' ORDER BY id)) FROM orders";
 const TABLE = 'CREATE TABLE orders (id serial PRIMARY KEY, note text)';
 

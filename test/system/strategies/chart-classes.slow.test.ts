@@ -108,19 +108,13 @@ describeWith(['helm'], "the chart's classes", () => {
     [undefined, '', true],
     [undefined, ' --parameter capacity=1Gi', false],
     ['1Gi', '', false],
-  ])(
-    'with the claim %s, "run restorejob%s" first warns of an unknown capacity: %s',
-    async (size, flags, warns) => {
-      const { code, stderr } = await run(
-        `run restorejob --backup nightly-1 --dry-run=client${flags}`,
-        stored(statefulSet(size)),
-      );
-      expect([code, /^warning: the capacity .*--parameter capacity/.test(stderr)], stderr).toEqual([
-        0,
-        warns,
-      ]);
-    },
-  );
+  ])('with the claim %s, "restore%s" first warns of an unknown capacity: %s', async (size, flags, warns) => {
+    const { code, stderr } = await run(
+      `restore backup/nightly-1 --yes --dry-run=client${flags}`,
+      stored(statefulSet(size)),
+    );
+    expect([code, /^warning: the capacity .*--parameter capacity/.test(stderr)], stderr).toEqual([0, warns]);
+  });
 
   test.each([
     [{}, {}, 'unknown'],

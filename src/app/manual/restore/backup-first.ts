@@ -37,19 +37,47 @@ function isOfTarget(object: KubeObject, { backup, target }: RestoreRequest): boo
   return namespace === backup.key.namespace && !deletionTimestamp && sameValue(applicationIn(object), target);
 }
 
-/** Finds a Plan of the target, preferably the Backup's. Returns the reason if there is none. */
-export async function findTargetPlan(
+/** The Backup's Plan if it is of the target, or else all Plans of the target. Returns the reason if they are unknown. */
+async function plansOfTarget(
   { store }: Session,
   request: RestoreRequest,
-): Promise<KubeObject | string> {
-  const { backup, target } = request;
+): Promise<readonly KubeObject[] | string> {
+  const { backup } = request;
   const listing = await store.list(PLAN, { namespaces: [backup.key.namespace] });
   if (listing.state === 'unreadable') return `plans could not be read: ${listing.reason}`;
   const plans = objectsIn(listing)
     .filter((one) => isOfTarget(one, request))
     .sort((a, b) => compareText(a.metadata.name, b.metadata.name));
   const own = plans.find(({ metadata }) => metadata.name === backup.plan);
-  return own ?? plans[0] ?? `${target.kind} ${target.name} has no Plan, so it cannot be backed up first`;
+  return own ? [own] : plans;
+}
+
+/** Finds the Plan that takes the undo Backup. Returns the reason if there is none. */
+export async function findTargetPlan(
+  session: Session,
+  request: RestoreRequest,
+): Promise<KubeObject | string> {
+  const { kind, name } = request.target;
+  const plans = await plansOfTarget(session, request);
+  if (typeof plans === 'string') return plans;
+  return plans[0] ?? `${kind} ${name} has no Plan, so it cannot be backed up first`;
+}
+
+/** Whether the targets are backed up by default. Plans that cannot be read may exist, so they count. */
+export async function backsUpByDefault(
+  session: Session,
+  requests: readonly RestoreRequest[],
+): Promise<boolean> {
+  if (session.ref.kind !== 'cluster') return false;
+  for (const request of requests) {
+    const plans = await plansOfTarget(session, request);
+    if (typeof plans === 'string' || plans.length > 0) return true;
+  }
+  for (const { target } of requests)
+    session.notices.push(
+      notice(`${target.kind} ${target.name} has no Plan, so no undo Backup is taken`, 'warning'),
+    );
+  return false;
 }
 
 /** Without its Plan, a Backup is restored to the place that it has recorded. */

@@ -47,6 +47,8 @@ export interface RestoreRow {
   readonly candidates: readonly JudgedSummary[];
   /** The later Backups that are not fit to restore. */
   readonly passedOver: readonly JudgedSummary[];
+  /** A good Backup of the same data in another store, if it is newer by at least one slot. */
+  readonly newer?: BackupSummary;
   readonly target?: { readonly apiGroup: string; readonly kind: string; readonly name: string };
   /** The databases or the file, and their application. */
   readonly overwrites?: string;

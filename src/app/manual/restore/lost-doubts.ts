@@ -4,10 +4,10 @@ import { backupsOfPlan, type ReadyBackup } from '#backups/api/plan-backups.ts';
 import { planSettings } from '#backups/api/plan-settings.ts';
 import { type Application, applicationIn, referenceText } from '#backups/api/reference.ts';
 import { acceptAnnotation } from '#backups/data-loss/data-loss-findings.ts';
-import { comparedSizesText, hasCollapsed, hasGrown, storedSizesText } from '#backups/data-loss/sizes.ts';
 import { firstCompleteRestore, pastRestores } from '#backups/restore/past-restores.ts';
-import { type ChoiceFilter, matchesFilter } from '#backups/restore/restore-choice.ts';
+import { type ChoiceFilter, type JudgedBackup, matchesFilter } from '#backups/restore/restore-choice.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
+import { survivalOf } from '#backups/restore/survival.ts';
 import { isUndoBackup, withoutUndo } from '#backups/restore/undo-backup.ts';
 import type { VerdictInput } from '#backups/retention/verdict.ts';
 import { isRecovered, recoveredAt } from '#backups/storage/origin.ts';
@@ -22,9 +22,9 @@ export interface Doubt {
   readonly target?: Application;
 }
 
-function keepAdvice({ takenAt }: RestorePoint): string {
+function keepAdvice({ takenAt }: RestorePoint, condition = ''): string {
   if (takenAt === undefined) return '';
-  return `; to keep the current data, add this Plan annotation in Git: ${acceptAnnotation(takenAt)}`;
+  return `; ${condition}to keep the current data, add this Plan annotation in Git: ${acceptAnnotation(takenAt)}`;
 }
 
 /** The time up to which the user has declined the Plan's Backups. */
@@ -75,34 +75,30 @@ export function otherApplicationDoubt(plan: KubeObject, backup: ReadyBackup): Do
   return { backup, target, message: what + keepAdvice(backup) };
 }
 
-function isFromSameDirectory(a: RestorePoint, b: RestorePoint): boolean {
-  const identity = a.contents?.identity;
-  return identity !== undefined && identity === b.contents?.identity;
-}
+const CONCLUSIONS = {
+  shrunk: 'the server is the same, but its data has shrunk',
+  survived: 'the application has probably survived',
+  unknown: 'Minutehand cannot tell whether the application has lost its data',
+} as const;
 
-/**
- * The data directory is the same after its tables were truncated, or if both servers were made from one disk image. The
- * advice to keep that data would let retention delete the only Backup with rows.
- */
-function collapseDoubt(chosen: RestorePoint, undo: RestorePoint): Doubt | undefined {
-  const sizes = storedSizesText(undo, chosen);
-  if (sizes === undefined || !hasCollapsed(undo, chosen)) return undefined;
-  const evidence = `its undo Backup ${undo.key.name} is less than half as large as Backup ${chosen.key.name} (${sizes})`;
-  return { backup: chosen, message: `the server is the same, but its data has shrunk: ${evidence}` };
-}
-
-function survivorDoubt(chosen: RestorePoint, undo: RestorePoint, relation: string): Doubt {
-  const sizes = comparedSizesText(undo, chosen);
-  const sign = `its undo Backup ${undo.key.name} ${relation} Backup ${chosen.key.name}${sizes ? ` (${sizes})` : ''}`;
-  return { backup: chosen, message: `the application has probably survived: ${sign}${keepAdvice(chosen)}` };
-}
-
-/** The doubt if the undo Backup shows that the application's volume was not lost. */
+/** The doubt unless the undo Backup shows a loss. A target without a database has no undo Backup. */
 export function survivalDoubt(chosen: RestorePoint, undo: RestorePoint | undefined): Doubt | undefined {
   if (undo === undefined) return undefined;
-  if (isFromSameDirectory(chosen, undo))
-    return collapseDoubt(chosen, undo) ?? survivorDoubt(chosen, undo, 'is from the same data directory as');
-  return hasGrown(undo, chosen) ? survivorDoubt(chosen, undo, 'has more data than') : undefined;
+  const { verdict, evidence } = survivalOf(chosen, undo);
+  if (verdict === 'lost') return undefined;
+  // The annotation lets retention delete the only Backup with the rows.
+  const condition = verdict === 'shrunk' ? 'if that is intended, and you want ' : '';
+  const sign = `its undo Backup ${undo.key.name} ${evidence}`;
+  return { backup: chosen, message: `${CONCLUSIONS[verdict]}: ${sign}${keepAdvice(chosen, condition)}` };
+}
+
+/** A choice between an imported Backup and a later one of this cluster concerns only its own application. */
+export function ownBackupDoubt([imported, own, ...others]: readonly JudgedBackup[]): Doubt | undefined {
+  if (imported === undefined || own === undefined || others.length > 0) return undefined;
+  const { backup } = imported;
+  if (!isRecovered(backup) || isRecovered(own.backup) || own.backup.imported) return undefined;
+  const sign = `Backup ${own.backup.key.name} ${own.reason}`;
+  return { backup, message: `${CONCLUSIONS.unknown}: ${sign}${keepAdvice(backup)}` };
 }
 
 /** The undo Backup of an earlier command, if it is this cluster's latest view of the application. */

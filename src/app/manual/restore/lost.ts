@@ -4,8 +4,8 @@ import { backupsOfPlan, knownBackupsOf } from '#backups/api/plan-backups.ts';
 import { applicationIn, isService } from '#backups/api/reference.ts';
 import { openRestoresInto } from '#backups/restore/open-restores.ts';
 import { firstCompleteRestore, pastRestores } from '#backups/restore/past-restores.ts';
-import { type ChoiceFilter, unresolvedLosses } from '#backups/restore/restore-choice.ts';
-import { type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
+import { type ChoiceFilter, type RestoreChoice, unresolvedLosses } from '#backups/restore/restore-choice.ts';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
 import { backupsOfTwins, newestImport } from '#backups/restore/twin-plans.ts';
 import { unknownEarlierBackups } from '#backups/storage/earlier-backups.ts';
 import { isRecovered } from '#backups/storage/origin.ts';
@@ -19,6 +19,7 @@ import {
   latestUndoBackup,
   newerImportDoubt,
   otherApplicationDoubt,
+  ownBackupDoubt,
   survivalDoubt,
 } from './lost-doubts.ts';
 import { importOfOtherApplication, isRestoredOrAccepted } from './renamed.ts';
@@ -99,7 +100,7 @@ interface LostDecision {
 /** The input must have all Backups and RestoreJobs of the Plan's namespace. */
 export function decideLost(
   plan: KubeObject,
-  { backup, isNamed }: { readonly backup: RestorePoint | undefined; readonly isNamed?: boolean },
+  { backup, candidates = [], isNamed }: Partial<RestoreChoice> & { readonly isNamed?: boolean },
   input: Omit<DriverInput, 'observed'>,
   filter: ChoiceFilter,
 ): LostDecision {
@@ -112,7 +113,9 @@ export function decideLost(
   }
   const skip = whyNotLost(plan, input);
   if (skip === undefined) {
-    if (isNamed || backup === undefined) return {};
+    if (backup === undefined) return { doubt: ownBackupDoubt(candidates) };
+    // A named Backup is checked only against a new undo Backup.
+    if (isNamed) return {};
     return { doubt: survivalDoubt(backup, latestUndoBackup(plan, input)) };
   }
   const imported = importedSinceRestore(plan, input, filter);

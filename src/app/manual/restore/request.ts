@@ -53,6 +53,11 @@ export type RestoreOptions = RunOptions &
       target: string;
       /** The name of the RestoreJob. Default: derived from the Backup's name and the time. */
       name: string;
+      /**
+       * Whether the target's Plan first takes an undo Backup. If that fails, the target is not restored. Default: true
+       * on a cluster, unless no target has a Plan.
+       */
+      backupFirst: boolean;
     }
   >;
 
@@ -171,6 +176,8 @@ export function checkRestoreOptions(call: Call<RestoreOptions>): void {
   const problem = nameProblem(call.options.name);
   if (problem !== undefined) throw invalidOptions(`\`name\`: ${problem}`);
   assertCanWait(call);
+  if (call.options.backupFirst && call.ref.kind !== 'cluster' && call.options.dryRun === undefined)
+    throw invalidOptions('`backupFirst` waits for a backup, so it needs a cluster');
 }
 
 export async function prepareRestore(

@@ -16,6 +16,7 @@ import { didYouMean, invalidOptions, MinutehandError, notice } from '#app/result
 import { isOfSameApplication, knownBackupsOf } from '#backups/api/plan-backups.ts';
 import { applicationIn } from '#backups/api/reference.ts';
 import { BACKUP, PLAN, RESTORE_JOB } from '#backups/api/resources.ts';
+import { newerTwinBackup } from '#backups/restore/newer-twin.ts';
 import {
   type ChoiceFilter,
   chooseBackup,
@@ -58,9 +59,11 @@ export interface Selected extends RestoreChoice {
   readonly doubt?: Doubt;
   /** The user has named the Backup. */
   readonly isNamed?: boolean;
-  /** `lost` has chosen the Backup, so a sign that the application has survived stops its restore. */
+  /** `lost` has selected the application, so it is restored only if its undo Backup shows a loss. */
   readonly isPresumedLost?: boolean;
   readonly showsLoss?: boolean;
+  /** A good Backup of the same data in another store. */
+  readonly newer?: RestorePoint | undefined;
 }
 
 export function parseSubjects(given: RestoreSubjects): Subjects {
@@ -154,8 +157,10 @@ export function selectForPlan(
     const problem = `its storage has earlier Backups that this cluster does not know; first run ${command}`;
     return { ...subject, ...NO_CHOICE, problem };
   }
-  const choice = chooseBackup(plan, { referents, settings, now }, filter);
-  if (choice.backup !== undefined || choice.candidates.length > 0) return { ...subject, ...choice };
+  const input = { referents, settings, now };
+  const choice = chooseBackup(plan, input, filter);
+  const best = choice.backup ?? choice.candidates[0]?.backup;
+  if (best) return { ...subject, ...choice, newer: newerTwinBackup(plan, best, input, filter) };
   return { ...subject, ...choice, problem: noBackupText(choice, namespace, filter) };
 }
 
@@ -181,7 +186,7 @@ function withLoss(
   if (doubt) return { namespace, plan: name, ...NO_CHOICE, doubt };
   if (skip) return { namespace, plan: name, ...NO_CHOICE, skip };
   if (selected.problem !== undefined) return selected;
-  const isPresumedLost = scope === 'lost' && !selected.isNamed;
+  const isPresumedLost = scope === 'lost';
   return { ...selected, isPresumedLost, showsLoss: unresolvedLosses(plan, input).length > 0 };
 }
 
@@ -199,7 +204,7 @@ function withOnePerApplication(all: readonly Selected[]): readonly Selected[] {
       backup,
       reason: `overwrites ${backup.application.kind} ${backup.application.name}, which takes one restore at a time`,
     }));
-    return [{ ...(group[0] as Selected), ...NO_CHOICE, candidates }];
+    return [{ ...(group[0] as Selected), ...NO_CHOICE, newer: undefined, candidates }];
   });
 }
 

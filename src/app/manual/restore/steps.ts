@@ -2,7 +2,7 @@
 
 import type { Session } from '#app/load/session.ts';
 import { awaitObjects } from '#app/manual/wait.ts';
-import { MinutehandError, notice, rejected } from '#app/result.ts';
+import { MinutehandError, notice } from '#app/result.ts';
 import { orderPhase } from '#backups/api/order-phase.ts';
 import { RESTORE_JOB } from '#backups/api/resources.ts';
 import { parametersForMove } from '#backups/restore/moved-application.ts';
@@ -16,7 +16,7 @@ import { judgedSummaryOf, type RestoreRow, summaryOf } from './document.ts';
 import { type Doubt, survivalDoubt } from './lost-doubts.ts';
 import { prepareRestore, type RestoreOptions, type RestoreRequest } from './request.ts';
 import type { Selected } from './select.ts';
-import { assertMayStart, assertStillReady, awaitRestore, createRestoreJob } from './submit.ts';
+import { assertMayStart, assertMayStillStart, awaitRestore, createRestoreJob } from './submit.ts';
 
 export interface Restore {
   readonly row: RestoreRow;
@@ -24,7 +24,7 @@ export interface Restore {
   readonly request?: RestoreRequest;
   /** The Plan with which the target is backed up first. */
   readonly undoPlan?: KubeObject;
-  /** The restore stops if the undo Backup shows that the application has survived. */
+  /** The restore stops unless the undo Backup shows a loss. */
   readonly isPresumedLost?: boolean | undefined;
   /** The RestoreJob of an earlier command. */
   readonly running?: KubeObject | undefined;
@@ -69,7 +69,7 @@ export async function checkSelection(
     backup: backup ? summaryOf(backup, now) : null,
     candidates: selected.candidates.map((one) => judgedSummaryOf(one, now)),
     passedOver: selected.passedOver.map((one) => judgedSummaryOf(one, now)),
-    ...omitUndefined({ showsLoss }),
+    ...omitUndefined({ showsLoss, newer: selected.newer && summaryOf(selected.newer, now) }),
   };
   if (skip) return { row: { ...row, state: 'skipped', message: skip.reason }, running: skip.running };
   if (doubt) return stopped(session, row, doubt);
@@ -94,14 +94,11 @@ export async function planUndo(session: Session, restore: Restore): Promise<Rest
   return { ...restore, undoPlan, row: { ...row, undo: { state: 'planned', plan: undoPlan.metadata.name } } };
 }
 
-/** During a question or a backup, retention may have deleted the Backup, or other work may have started. */
 async function checkAgain(session: Session, restore: Restore, options: RestoreOptions): Promise<Restore> {
   const { row, request } = restore;
   if (request === undefined) return restore;
   return attempt(session, row, async () => {
-    if (session.ports.isStopped()) throw rejected('the command was interrupted');
-    await assertStillReady(session, request);
-    await assertMayStart(session, request, options);
+    await assertMayStillStart(session, request, options);
     return restore;
   });
 }

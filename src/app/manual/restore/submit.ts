@@ -25,10 +25,18 @@ export async function assertMayStart(
   if (!despiteRunning) await assertNoConflictingOrder(store, job, [backup]);
 }
 
-export async function assertStillReady(session: Session, { backup: { key } }: RestoreRequest): Promise<void> {
+/** During a question or a backup, retention may have deleted the Backup, or other work may have started. */
+export async function assertMayStillStart(
+  session: Session,
+  request: RestoreRequest,
+  options: RestoreOptions,
+): Promise<void> {
+  if (session.ports.isStopped()) throw rejected('the command was interrupted');
+  const { key } = request.backup;
   const read = await lookUp(session, { type: BACKUP, ...key });
   if (read.state === 'missing' || (read.state === 'found' && isMarkedDeleting(read.object)))
     throw rejected(`Backup ${key.name} has just been deleted; run the command again`);
+  await assertMayStart(session, request, options);
 }
 
 export async function createRestoreJob({ store, options }: Session, { job }: RestoreRequest): Promise<void> {

@@ -1,14 +1,17 @@
 import * as z from 'zod/mini';
 import { RECORD_ANNOTATION, RESTORED_AT_ANNOTATION, restoreAnnotation } from '#backups/api/annotations.ts';
 import { isJobBackup, isMarkedDeleting } from '#backups/api/backup-status.ts';
-import { planNameOf } from '#backups/api/plan-backups.ts';
+import { backupsOfPlan, planNameOf } from '#backups/api/plan-backups.ts';
 import { BACKUP } from '#backups/api/resources.ts';
+import { backupsBeforeLoss } from '#backups/data-loss/restored-losses.ts';
 import { isTerminating } from '#backups/driver/job/job-state.ts';
 import type { Order } from '#backups/driver/order/order.ts';
 import { backupNameOf } from '#backups/restore/open-restores.ts';
 import { isAimedAt, selectedDatabase, withRestore } from '#backups/restore/past-restores.ts';
+import { unresolvedLosses } from '#backups/restore/restore-choice.ts';
 import { restorePointOf } from '#backups/restore/restore-point.ts';
-import { backupsOfTwins, newestImport } from '#backups/restore/twin-plans.ts';
+import { backupsOfTwins, newestImport, planOf, twinsOf } from '#backups/restore/twin-plans.ts';
+import { withoutUndo } from '#backups/restore/undo-backup.ts';
 import { isRecovered } from '#backups/storage/origin.ts';
 import type { DriverInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import { type AnnotateChange, preconditionOf } from '#core/model/change.ts';
@@ -82,6 +85,21 @@ function importsOfTwins(backup: KubeObject, { referents, now }: DriverInput): re
   return backupsOfTwins(restored, referents, now).flatMap((backups) => newestImport(backups)?.object ?? []);
 }
 
+/**
+ * The twins' last Backups before the losses that this restore repairs. A twin needs a record of its own, because the
+ * restored Backup can expire before the twin has taken its next one.
+ */
+function repairedOfTwins(backup: KubeObject, input: DriverInput): readonly KubeObject[] {
+  const { referents, now } = input;
+  const plan = planOf(restorePointOf(backup), referents);
+  if (plan === undefined) return [];
+  const own = withoutUndo(backupsOfPlan(plan, referents, now) ?? []);
+  return twinsOf(plan, referents)
+    .flatMap((twin) => unresolvedLosses(twin, input))
+    .filter((loss) => backupsBeforeLoss(loss, own)[0]?.key.name === backup.metadata.name)
+    .map(({ last }) => last.object);
+}
+
 /** Records a success on the Backup, because retention needs it after the RestoreJob is deleted. */
 function successSteps(
   { object }: Order,
@@ -93,7 +111,8 @@ function successSteps(
   if (!canKeepRecord(backup) || startedAt === undefined || status['phase'] !== 'Succeeded') return [];
   if (!isAimedAt(object, restorePointOf(backup), input.referents)) return [];
   const restore = { startedAt, database: selectedDatabase(object) };
-  return [backup, ...importsOfTwins(backup, input)].flatMap((one): readonly OrderStep[] => {
+  const recording = new Set([backup, ...importsOfTwins(backup, input), ...repairedOfTwins(backup, input)]);
+  return [...recording].flatMap((one): readonly OrderStep[] => {
     const times = withRestore(one, restore);
     if (one.metadata.annotations?.[RESTORED_AT_ANNOTATION] === times) return [];
     const change = annotation(BACKUP, one, RESTORED_AT_ANNOTATION, times);

@@ -49,7 +49,7 @@ test.each<[string, string, (site: StorageCluster) => unknown]>([
   },
 );
 
-test('get backups and run restorejob show a lost Backup', async () => {
+test('get backups and restore show a lost Backup', async () => {
   const site = await new StorageCluster().backUp();
   await site.damage(site.first('Backup'), 'missing');
   await site.hours(21);
@@ -62,9 +62,7 @@ test('get backups and run restorejob show a lost Backup', async () => {
   expect(JSON.parse((await run('get backups -o json')).stdout).backups).toMatchObject([
     { phase: 'Ready', lost: { reason: 'Missing', since: expect.any(String) } },
   ]);
-  expect((await run('run restorejob --backup nightly-1-manual --dry-run=client')).stderr).toContain(
-    'is lost',
-  );
+  expect((await run('restore backup/nightly-1-manual --yes --dry-run=client')).stderr).toContain('is lost');
 });
 
 test('a lost older Backup does not fail the Plan, and restoring the artifact clears the loss', async () => {

@@ -105,7 +105,7 @@ async function backupName(site: Site): Promise<string> {
 }
 
 async function restore(site: Site, at: number, states: States): Promise<void> {
-  await minutehand(site, at, ['run', 'restorejob', '--backup', await backupName(site)]);
+  await minutehand(site, at, ['restore', `backup/${await backupName(site)}`, '--yes', '--without-undo']);
   await run(site, at, states);
 }
 

@@ -68,7 +68,7 @@ export function defineBackups(database: Database): void {
   test('a restore of the first Backup brings back the original data', async () => {
     expect(await database.run(database.read)).not.toContain('Zürich');
     const [first] = await own('backups');
-    await minutehand(`run restorejob --backup ${first.metadata.name} -n ${SHOP}`);
+    await minutehand(`restore backup/${first.metadata.name} --yes --without-undo -n ${SHOP}`);
     const restore = async () =>
       (await list('restorejobs')).find(
         ({ spec }: { spec: { backupRef: { name: string } } }) => spec.backupRef.name === first.metadata.name,

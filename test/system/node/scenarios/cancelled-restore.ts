@@ -42,7 +42,7 @@ export function defineCancelledRestore(): void {
   test('deleting the RestoreJob during the load ends the pod, and leaves the data and no other database', async () => {
     const [data, databases] = [await run(read), await run(DATABASES)];
     await setPause(3000);
-    await minutehand(`restore backup/${backup} --name cancelled --yes -n ${SHOP}`);
+    await minutehand(`restore backup/${backup} --name cancelled --yes --without-undo -n ${SHOP}`);
     await tickUntil('the load reaches the slow table', async () => (await run(PAUSED)) !== '0');
 
     const log = kubectl('logs --follow job/cancelled-restore --container restore');
