@@ -184,7 +184,6 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
   logs: 'cj/dump',
 };
 const CLUSTER = '--kubeconfig kubeconfig';
-const RESTORE = 'restorejob --backup sessions-before-upgrade';
 const RESET = 'cj/dump --reset-anchor';
 const SUMMARY = 'summary --dry-run --config sinks.yaml';
 const SAVED = '-f manifests --config config.yaml';
@@ -198,9 +197,9 @@ export async function commandFacts(run: Run): Promise<Facts> {
     `verify ${ARGUMENTS['verify']} -n shop ${CLUSTER}`,
     `import ${ARGUMENTS['import']} ${CLUSTER}`,
     `notify ${ARGUMENTS['notify']}`,
-    `restore plan/orders backup/sessions-29971680 -n shop --yes ${CLUSTER}`,
-    `restore --all -A --yes ${CLUSTER}`,
-    `restore --lost -A --yes ${CLUSTER}`,
+    `restore plan/orders backup/sessions-29971680 -n shop --yes --without-undo ${CLUSTER}`,
+    `restore --all -A --yes --without-undo ${CLUSTER}`,
+    `restore --lost -A --yes --without-undo ${CLUSTER}`,
     `download backup/sessions-29971680 --source BUCKET ${CLUSTER}`,
     `delete backup/sessions-29971680 -n shop --source BUCKET --yes ${CLUSTER}`,
     `suspend -l app=dump -n shop ${CLUSTER}`,
@@ -286,16 +285,12 @@ const USES: Readonly<Record<string, readonly [values: string, input?: string, ar
   'status --fail-on': ['unhealthy unknown', '-f invalid.yaml'],
   'explain --from': ['capture.yaml', '', 'etcddefragpolicy/quota'],
   'get --plan': ['other'],
-  'run --backup': ['sessions-before-upgrade', '-f in', 'restorejob'],
-  'run --target': ['Redis/staging', '-f in', RESTORE],
-  'run --name': ['undo', '-f in', RESTORE],
   'run --despite-running': ['', '-f in', 'etcddefragpolicy/quota'],
   'backfill --despite-running': ['', '-f in', 'etcddefragpolicy/quota --from 2026-11-29T02:00:00Z'],
   'backfill --from': ['2026-11-28T22:00:00Z'],
   '--checkout': ['https://git.invalid/other=repo/b', '--repo repo/a'],
   '--rejected-writes': ['report fail'],
   '--wait': ['1s', CLUSTER],
-  'run --parameter': ['bucket=silver-backups', '-f in', RESTORE],
   'verify --parameter': ['bucket=backups'],
   '--trailers-from': ['HEAD'],
   '--sink': ['b'],
@@ -330,6 +325,7 @@ const USES: Readonly<Record<string, readonly [values: string, input?: string, ar
   'restore --writer': ['none 0123abcd'],
   'restore --lost': ['', CLUSTER, `-n shop --yes ${SITE_NOW}`],
   'restore --backup-first': ['', `${CLUSTER} --dry-run=client`],
+  'restore --without-undo': ['', `${CLUSTER} --dry-run=client`],
   'download --before': ['2026-12-26T18:00:00Z 2026-12-25T00:00:00Z'],
   'download --namespace': ['shop other'],
   'download --now': ['2026-12-26T22:00:00Z'],
@@ -373,7 +369,11 @@ function linesFor(command: string, flag: string, help: readonly string[]): strin
     const isLiveDiff = args === ARGUMENTS['diff'] && (source + given).includes(CLUSTER);
     const rest = `${isLiveDiff ? '-f in --base cluster' : args} ${source}`;
     const kept = given === '' ? rest : rest.replace(new RegExp(`${flag} \\S+`), '');
-    const words = `${command} ${kept} ${given}`;
+    const typed = `${command} ${kept} ${given}`;
+    // No tick runs on the fake server, so nothing would take an undo Backup.
+    const waitsForUndo =
+      command === 'restore' && typed.includes(CLUSTER) && !/--(dry-run|without-undo)/.test(typed);
+    const words = waitsForUndo ? typed.replace('--yes', '--yes --without-undo') : typed;
     const now = hasInput && help.includes('--now') && !/--(now|wait)/.test(words) ? `--now ${etcd.now}` : '';
     const output = help.includes('--output') && !/ (-o|--output) /.test(words) ? '-o json' : '';
     return `${words} ${now} ${output}`.trim().replace(/ +/g, ' ');

@@ -21,7 +21,7 @@ async function define(release: string): Promise<void> {
   test('its undo Backup is restored by name, and its ordinary Backup for the Plan', async () => {
     const site = await open();
     const { run } = watchSite(site);
-    await completeRestore(site, run, `backup/${restore.restores[0].undo.backup}`);
+    await completeRestore(site, run, `backup/${restore.restores[0].undo.backup} --without-undo`);
     expect(await server.ids()).toEqual([1, 2]);
     const result = await completeRestore(site, run, 'plan/nightly --backup-first');
     expect(await server.ids(), JSON.stringify(result)).toEqual([1]);

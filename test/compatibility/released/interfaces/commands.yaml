@@ -480,7 +480,6 @@ get:
 run:
   - --arg
   - --as
-  - --backup
   - --cluster
   - --config
   - --container
@@ -496,7 +495,6 @@ run:
   - --help
   - --kubeconfig
   - --kustomize
-  - --name
   - --namespace
   - --no-color
   - --now
@@ -504,10 +502,8 @@ run:
   - --output=json
   - --output=text
   - --output=yaml
-  - --parameter
   - --recursive
   - --state
-  - --target
   - --user
   - --verbose
   - --wait

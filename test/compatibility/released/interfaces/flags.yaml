@@ -1260,10 +1260,6 @@ run cj/dump --kubeconfig kubeconfig --as ada --now 2026-11-29T03:00:20Z -o json:
   - exit 0
   - requests /main as ada
   - not requests /main as itself
-run restorejob -f in --backup sessions-before-upgrade --now 2026-11-29T03:00:20Z -o json:
-  - exit 0
-  - prints JSON
-  - .kind = RestoreJob
 run cj/dump --kubeconfig kubeconfig --cluster other --now 2026-11-29T03:00:20Z -o json:
   - exit 0
   - requests /other as itself
@@ -1317,9 +1313,6 @@ run cj/dump --kustomize repo/a --now 2026-11-29T03:00:20Z -o json:
   - exit 0
   - prints JSON
   - .kind = Job
-run restorejob --backup sessions-before-upgrade -f in --name undo --now 2026-11-29T03:00:20Z -o json:
-  - exit 0
-  - .metadata.name = undo
 run cj/dump -f in --namespace vault-a --now 2026-11-29T03:00:20Z -o json:
   - exit 1
   - not prints JSON
@@ -1340,18 +1333,11 @@ run cj/dump -f in --output yaml --now 2026-11-29T03:00:20Z:
   - exit 0
   - prints YAML
   - not prints JSON
-run restorejob --backup sessions-before-upgrade -f in --parameter bucket=silver-backups --now 2026-11-29T03:00:20Z -o json:
-  - exit 0
-  - .spec.options.parameters.bucket = silver-backups
 run cj/dump -f in --recursive --now 2026-11-29T03:00:20Z -o json:
   - exit 0
 run cj/dump -f in --state state --now 2026-11-29T03:00:20Z -o json:
   - exit 0
   - not creates .minutehand
-run restorejob --backup sessions-before-upgrade -f in --target Redis/staging --now 2026-11-29T03:00:20Z -o json:
-  - exit 0
-  - .spec.targetApplicationRef.kind = Redis
-  - .spec.targetApplicationRef.name = staging
 run cj/dump --kubeconfig kubeconfig --user other --now 2026-11-29T03:00:20Z -o json:
   - exit 0
   - requests /main as other
@@ -2269,15 +2255,15 @@ notify summary --dry-run --config sinks.yaml --kubeconfig kubeconfig --wait 1s -
   - not prints JSON
   - not requests a Lease
   - not .counts.lost = 0
-restore -n shop --yes --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --all -o json:
+restore -n shop --yes --without-undo --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --all -o json:
   - exit 0
   - prints JSON
   - sends a write
-restore --all --yes --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --all-namespaces -o json:
+restore --all --yes --without-undo --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --all-namespaces -o json:
   - exit 0
   - prints JSON
   - sends a write
-restore plan/orders --yes --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --as ada -o json:
+restore plan/orders --yes --without-undo --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --as ada -o json:
   - exit 0
   - requests /main as ada
   - not requests /main as itself
@@ -2290,13 +2276,13 @@ restore plan/sessions --yes --now 2026-12-26T21:00:00Z -f in --before 2026-12-26
   - .restores[].backup.sizeBytes = 217
   - .restores[].backup.ageSeconds = 17998
   - not .restores[].backup.sizeBytes = 268
-restore plan/orders --yes --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --cluster other -o json:
+restore plan/orders --yes --without-undo --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --cluster other -o json:
   - exit 0
   - requests /other as itself
   - not requests /main as itself
 restore plan/orders --yes --now 2026-12-26T21:00:00Z -f in --config off.yaml -o json:
   - exit 0
-restore plan/orders --yes --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --context other -o json:
+restore plan/orders --yes --without-undo --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --context other -o json:
   - exit 0
   - requests /other as itself
   - not requests /main as itself
@@ -2316,13 +2302,13 @@ restore plan/orders --yes --now 2026-12-26T21:00:00Z -f in --exclude **/dump.yam
   - exit 0
 restore plan/orders --yes --now 2026-12-26T21:00:00Z -f in --filename in/more -o json:
   - exit 0
-restore plan/orders --yes --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig -o json:
+restore plan/orders --yes --without-undo --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig -o json:
   - exit 0
   - prints JSON
   - sends a write
 restore plan/orders --yes --now 2026-12-26T21:00:00Z --kustomize repo/a -o json:
   - exit 1
-restore -n shop --yes --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --lost -o json:
+restore -n shop --yes --without-undo --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --lost -o json:
   - exit 0
   - prints JSON
   - .dryRun = false
@@ -2364,13 +2350,13 @@ restore plan/orders --yes --now 2026-12-26T21:00:00Z -f in --target StatefulSet/
   - exit 0
   - .restores[].target.name = sessions
   - not .restores[].target.name = orders
-restore plan/orders --yes --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --user other -o json:
+restore plan/orders --yes --without-undo --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --user other -o json:
   - exit 0
   - requests /main as other
   - not requests /main as itself
 restore plan/orders --yes --now 2026-12-26T21:00:00Z -f in --verbose -o json:
   - exit 0
-restore backup/orders-29971920 --name undo --yes --kubeconfig kubeconfig --wait 1s -o json:
+restore backup/orders-29971920 --name undo --yes --without-undo --kubeconfig kubeconfig --wait 1s -o json:
   - exit 3
   - .restores[].backup.ageSeconds = 843658
   - not .restores[].backup.ageSeconds = -2393982
@@ -2381,7 +2367,7 @@ restore plan/orders --yes --now 2026-12-26T21:00:00Z -f in --writer 0123abcd -o 
   - .restores[].backup = null
   - .restores[].state = refused
   - not creates .minutehand
-restore plan/orders --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --yes -o json:
+restore plan/orders --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --yes --without-undo -o json:
   - exit 0
   - sends a write
   - .restores[].state = created

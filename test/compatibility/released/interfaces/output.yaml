@@ -154,7 +154,7 @@ notify test --config sinks.yaml:
   - .sinks[].error null
   - .sinks[].name string
   - .sinks[].type string
-restore plan/orders backup/sessions-29971680 -n shop --yes --kubeconfig kubeconfig:
+restore plan/orders backup/sessions-29971680 -n shop --yes --without-undo --kubeconfig kubeconfig:
   - exit 0
   - requests /main as itself
   - sends a write
@@ -177,7 +177,7 @@ restore plan/orders backup/sessions-29971680 -n shop --yes --kubeconfig kubeconf
   - .restores[].target.apiGroup string
   - .restores[].target.kind string
   - .restores[].target.name string
-restore --all -A --yes --kubeconfig kubeconfig:
+restore --all -A --yes --without-undo --kubeconfig kubeconfig:
   - exit 0
   - requests /main as itself
   - sends a write
@@ -201,7 +201,7 @@ restore --all -A --yes --kubeconfig kubeconfig:
   - .restores[].target.apiGroup string
   - .restores[].target.kind string
   - .restores[].target.name string
-restore --lost -A --yes --kubeconfig kubeconfig:
+restore --lost -A --yes --without-undo --kubeconfig kubeconfig:
   - exit 0
   - requests /main as itself
   - .dryRun boolean
