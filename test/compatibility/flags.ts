@@ -82,6 +82,9 @@ const SINKS =
 const UNSTABLE =
   /= .*\s|uid|^\.applied\.|counts\.unchanged|version =|Ms =|duration|\.(rules|place|requests|runtime|tool|time|tick)\b|\.(events|warnings|notes) =|diagnostics\[\]\.(?!code)|[0-9a-f]{10}|127\.0\.0\.1|minutehand-test-/i;
 
+/** Without `--now`, as with `--wait`, times and ages depend on the day of the run. */
+const OF_THE_CLOCK = /Seconds = |= \d{4}-\d\d-\d\dT/;
+
 function printedFacts(stdout: string): string[] {
   const markup = /<(svg|html|testsuites)\b|<!--.*?-->|^::\w+|^\| *:?--/m.exec(stdout);
   const logLines = stdout.match(/^(\[\w+\] )?\w+-line-\d$/gm);
@@ -155,7 +158,9 @@ export async function lineFacts(run: Run, line: string, describe = printedFacts)
         const created = readdirSync(cwd).filter(
           (name) => !before.includes(name) && !/^\.(cache|config)$/.test(name),
         );
-        const printed = describe(stdout).filter((fact) => describe !== printedFacts || !UNSTABLE.test(fact));
+        const varies = (fact: string) =>
+          UNSTABLE.test(fact) || (!line.includes('--now') && OF_THE_CLOCK.test(fact));
+        const printed = describe(stdout).filter((fact) => describe !== printedFacts || !varies(fact));
         return [`exit ${code}`, ...sent, ...created.map((name) => `creates ${name}`), ...printed];
       },
     );

@@ -2096,8 +2096,6 @@ verify backup/sessions-29971680 -f in --verbose --now 2026-11-29T03:00:20Z -o js
   - exit 0
 verify backup/sessions-29971680 --kubeconfig kubeconfig --wait 1s -o json:
   - exit 3
-  - .verifyingSince = 2027-01-05T14:20:48Z
-  - not .verifyingSince = 2026-12-26T16:00:05Z
 import backups --source BUCKET --kubeconfig kubeconfig -n shop --all-namespaces --now 2026-11-29T03:00:20Z -o json:
   - exit 0
 import backups --source BUCKET --kubeconfig kubeconfig --as ada --now 2026-11-29T03:00:20Z -o json:
@@ -2358,8 +2356,6 @@ restore plan/orders --yes --now 2026-12-26T21:00:00Z -f in --verbose -o json:
   - exit 0
 restore backup/orders-29971920 --name undo --yes --without-undo --kubeconfig kubeconfig --wait 1s -o json:
   - exit 3
-  - .restores[].backup.ageSeconds = 843658
-  - not .restores[].backup.ageSeconds = -2393982
 restore plan/orders --yes --now 2026-12-26T21:00:00Z -f in --writer none -o json:
   - exit 0
 restore plan/orders --yes --now 2026-12-26T21:00:00Z -f in --writer 0123abcd -o json:
