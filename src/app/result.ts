@@ -59,6 +59,16 @@ export class MinutehandError extends Error {
   }
 }
 
+/** The call must be repeated with this value of the option `namespace`. */
+export class NamespaceNeeded extends MinutehandError {
+  readonly namespace: string;
+
+  constructor(summary: string, namespace: string) {
+    super('InvalidOptions', summary);
+    this.namespace = namespace;
+  }
+}
+
 export function invalidOptions(message: string, details?: readonly string[]): MinutehandError {
   return new MinutehandError('InvalidOptions', message, [], details);
 }

@@ -23,6 +23,8 @@ export interface Io extends Ports, SinkPorts {
   readonly askSecret?: (question: string) => Promise<string | undefined>;
   /** Lets `listener` decide whether SIGINT or SIGTERM ends the process. */
   readonly onSignal?: (listener: () => 'end' | 'continue') => void;
+  /** The arguments as they were typed. */
+  readonly argv?: readonly string[];
   /** Standard input, if it has been read. Diagnostics quote lines from it. */
   readonly consumedStdin?: () => Uint8Array | undefined;
   /** If set, receives diagnostics in place of stderr. */

@@ -29,5 +29,5 @@ export async function runCli(argv: readonly string[], io: Io): Promise<number> {
   if (typeof parsed === 'number') return parsed;
   const parseTickArguments: Io['parseTickArguments'] = async (args) =>
     (await import('./tick-arguments.ts')).parseTickArguments(args, io);
-  return parsed.run({ ...withTerminalFeedback(io), parseTickArguments });
+  return parsed.run({ ...withTerminalFeedback(io), parseTickArguments, argv });
 }

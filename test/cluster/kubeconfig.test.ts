@@ -67,15 +67,25 @@ describeOnServer('a kubeconfig works as it does for kubectl', () => {
   });
 
   test.each([
-    ['cj/twin', 'orchard/twin', false],
-    ['cj/twin -n default', 'default/twin', false],
-    ['cj/rake', 'default/rake', true],
-  ])('with the context in orchard, suspend %s changes %s', async (args, changed, warns) => {
+    ['cj/twin', 'orchard/twin'],
+    ['cj/twin -n default', 'default/twin'],
+    ['cj/rake -A', 'default/rake'],
+  ])('with the context in orchard, suspend %s changes %s', async (args, changed) => {
     const { code, stderr } = await run(`suspend ${args}`, { namespace: 'orchard' });
     const suspended = await kubectl('get cj -A -o jsonpath={.items[?(@.spec.suspend==true)].metadata}');
     await run(`resume ${args}`, { namespace: 'orchard' });
     const { namespace, name } = JSON.parse(suspended);
-    expect([code, `${namespace}/${name}`, /warning.*orchard/.test(stderr)]).toEqual([0, changed, warns]);
+    expect([code, `${namespace}/${name}`, /warning.*orchard/.test(stderr)]).toEqual([0, changed, false]);
+  });
+
+  test('with the context in orchard, a name that matches only elsewhere is neither run nor suspended', async () => {
+    for (const command of ['run', 'suspend']) {
+      const { code, stderr } = await run(`${command} cj/rake`, { namespace: 'orchard' });
+      expect(code).toBe(64);
+      expect(stderr).toMatch(new RegExp(`minutehand ${command} cj/rake --kubeconfig \\S+ -n default\n`));
+    }
+    expect(await kubectl('get jobs -A -o name')).toBe('');
+    expect(await kubectl('get cj rake -n default -o jsonpath={.spec.suspend}')).toBe('false');
   });
 
   const TENANT = { user: { as: 'tenant' }, namespace: 'orchard' };

@@ -3,7 +3,7 @@ import type { Session } from '#app/load/session.ts';
 import { findReadyBackup } from '#app/manual/find-backup.ts';
 import { findPlan } from '#app/manual/find-plan.ts';
 import { type Selected, selectForPlan } from '#app/manual/restore/select.ts';
-import { warnOutsideContext } from '#app/query/object-ref.ts';
+import { checkContextNamespace } from '#app/query/context-namespace.ts';
 import { BACKUP, RESTORE_JOB } from '#backups/api/resources.ts';
 import type { ChoiceFilter } from '#backups/restore/restore-choice.ts';
 import { referentsOf } from '#core/model/referents.ts';
@@ -18,6 +18,6 @@ export async function chooseOfPlan(session: Session, name: string, filter: Choic
 
 export async function chooseNamed(session: Session, name: string): Promise<Selected> {
   const backup = await findReadyBackup(session, name);
-  warnOutsideContext(session, backup.key);
+  checkContextNamespace(session, [backup.key]);
   return { namespace: backup.key.namespace, plan: backup.plan, backup, candidates: [], passedOver: [] };
 }

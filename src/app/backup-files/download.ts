@@ -128,7 +128,7 @@ export async function downloadBackup(
     throw invalidOptions('`before` and `writer` choose among the Backups of a Plan: use plan/NAME');
   if (call.ref.kind !== 'cluster') throw invalidOptions('Backups can only be downloaded from a cluster');
   return withSession(
-    { ...call, needsInstallation: true },
+    { ...call, needsInstallation: true, onlyReads: true },
     async (session): Promise<UseCaseResult<DownloadDocument>> => {
       const filter = { before: before && toInstant(before), writer };
       const selected = await (isPlan ? chooseOfPlan(session, name, filter) : chooseNamed(session, name));

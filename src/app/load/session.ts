@@ -55,6 +55,8 @@ export interface Call<Options = WriteOptions, Host = Ports> {
   readonly scope?: Scope | undefined;
   /** The call starts runs or takes over schedules, so it must not guess the configuration. */
   readonly startsRuns?: boolean;
+  /** The call changes no object, so a name may match outside the context's namespace. */
+  readonly onlyReads?: boolean;
   /** The call is about an object that only an installation executes, so its absence is worth a note. */
   readonly needsInstallation?: boolean;
   /** The name of the object that the call is about. It selects among the targets of a repository. */

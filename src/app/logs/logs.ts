@@ -174,7 +174,7 @@ export async function showLogs(call: Call<LogsOptions>, name: string): Promise<U
     throw invalidOptions('`tail` must be a whole number');
   return withEvaluation(
     // With --repo, `focus` selects the target that has a schedule of this name.
-    { ...call, focus: ref.name },
+    { ...call, focus: ref.name, onlyReads: true },
     async (evaluation) => {
       const found = findStoredSchedule(evaluation, ref);
       const lines: LogLine[] = [];

@@ -1,6 +1,6 @@
 import { type Call, prepareStore } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
-import { findSchedule } from '#app/query/find-schedule.ts';
+import { findEachSchedule, findSchedule } from '#app/query/find-schedule.ts';
 import { parseScheduleKind, parseScheduleRef } from '#app/query/object-ref.ts';
 import { invalidOptions, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
 import { type Evaluation, resultStatusOfReads } from '#app/tick/tick.ts';
@@ -88,7 +88,7 @@ export async function adoptMany(
     const entries =
       refs === undefined
         ? candidates.filter(({ schedule }) => isCovered(evaluation, schedule.object))
-        : [...new Set(refs.map((ref) => adoptable(evaluation, findSchedule(evaluation, ref))))];
+        : findEachSchedule(evaluation, refs).map((schedule) => adoptable(evaluation, schedule));
     const adoptOne = await adopterFor(evaluation, call.options);
     const schedules = await mapLimited(entries, evaluation.store.writesAtOnce, adoptOne);
     const document: AdoptManyDocument = { formatVersion: 1, schedules };

@@ -1,7 +1,8 @@
 import { objectsIn } from '#app/load/list.ts';
 import type { Session } from '#app/load/session.ts';
 import type { OpenedStore } from '#app/ports.ts';
-import { ambiguousName, preferContextNamespace } from '#app/query/object-ref.ts';
+import { preferContextNamespace } from '#app/query/context-namespace.ts';
+import { ambiguousName } from '#app/query/object-ref.ts';
 import { didYouMean, MinutehandError, notice, rejected } from '#app/result.ts';
 import { recoveryAdvice } from '#backups/api/backup-status.ts';
 import { overrideProblem, type Parameters } from '#backups/api/parameters.ts';

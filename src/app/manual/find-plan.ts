@@ -1,6 +1,7 @@
 import { listAll } from '#app/import/list-all.ts';
 import type { Session } from '#app/load/session.ts';
-import { ambiguousName, preferContextNamespace, warnOutsideContext } from '#app/query/object-ref.ts';
+import { checkContextNamespace, preferContextNamespace } from '#app/query/context-namespace.ts';
+import { ambiguousName } from '#app/query/object-ref.ts';
 import { didYouMean, MinutehandError } from '#app/result.ts';
 import { BACKUP, PLAN } from '#backups/api/resources.ts';
 import { compareRestorePoints, type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
@@ -45,6 +46,6 @@ export async function findPlan(session: Session, name: string): Promise<FoundPla
     throw new MinutehandError('NotFound', `no Plan named ${name} was found, and no Backup of it${hint}`);
   }
   if (matches.length > 1) throw ambiguousName(matches, 'Plans');
-  warnOutsideContext(session, match.key);
+  checkContextNamespace(session, [match.key]);
   return { plan: match.plan, backups };
 }

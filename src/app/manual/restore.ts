@@ -1,5 +1,5 @@
 import { type Call, prepareStore, type Session } from '#app/load/session.ts';
-import { warnOutsideContext } from '#app/query/object-ref.ts';
+import { checkContextNamespace } from '#app/query/context-namespace.ts';
 import { MinutehandError, notice, rejected, type UseCaseResult } from '#app/result.ts';
 import { orderPhase } from '#backups/api/order-phase.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -43,7 +43,7 @@ export async function restore(
   checkRestoreOptions(call);
   return withRestoreSession(call, async (session): Promise<UseCaseResult<KubeObject>> => {
     const backup = await findReadyBackup(session, backupName);
-    warnOutsideContext(session, backup.key);
+    checkContextNamespace(session, [backup.key]);
     const request = await prepareRestore(session, backup, options);
     if (options.dryRun !== 'client') await prepareStore(session);
     await assertMayStart(session, request, options);

@@ -1,5 +1,5 @@
 import type { Call } from '#app/load/session.ts';
-import { findStoredSchedule } from '#app/query/find-schedule.ts';
+import { findEachSchedule, findSchedule, storedSchedule } from '#app/query/find-schedule.ts';
 import { type ObjectRef, parseScheduleRef } from '#app/query/object-ref.ts';
 import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
 import type { Evaluation } from '#app/tick/tick.ts';
@@ -43,9 +43,9 @@ export async function runSchedules(
   assertCanWait(call);
   const named = names.map((name) => parseScheduleRef(call.ports, name));
   return withEvaluation({ ...call, names, startsRuns: true }, async (unlocked): Promise<RunManyResult> => {
-    const refs = distinctBy(named, (ref) => keyId(findStoredSchedule(unlocked, ref).changes.key));
-    if (!call.options.despiteRunning)
-      assertSeparateGroups(refs.map((ref) => findStoredSchedule(unlocked, ref).source.object));
+    const schedules = findEachSchedule(unlocked, named).map((one) => storedSchedule(unlocked, one));
+    if (!call.options.despiteRunning) assertSeparateGroups(schedules.map(({ source }) => source.object));
+    const refs = distinctBy(named, (ref) => keyId(findSchedule(unlocked, ref).key));
     const evaluation = await lockForWriting(unlocked);
     const outcomes = await Promise.all(refs.map((ref) => attempt(evaluation, ref, call.options)));
     const results = outcomes.filter((one): one is RunResult => !(one instanceof MinutehandError));

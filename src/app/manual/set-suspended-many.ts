@@ -1,6 +1,6 @@
 import type { Call } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
-import { findSchedule, storedSchedule } from '#app/query/find-schedule.ts';
+import { findEachSchedule, storedSchedule } from '#app/query/find-schedule.ts';
 import { matchesRef, parseScheduleKind, parseScheduleRef } from '#app/query/object-ref.ts';
 import { invalidOptions, MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
 import type { Evaluation } from '#app/tick/tick.ts';
@@ -56,7 +56,7 @@ function scheduleFinder(call: Call<SuspendManyOptions>, which: SuspendSubjects):
   if (!('all' in which)) {
     if (options.all) throw invalidOptions('`all` cannot be used with names');
     const refs = which.map((name) => parseScheduleRef(ports, name));
-    return (evaluation) => [...new Set(refs.map((ref) => findSchedule(evaluation, ref)))];
+    return (evaluation) => findEachSchedule(evaluation, refs);
   }
   checkSelection(call);
   const types = which.kind === undefined ? undefined : parseScheduleKind(ports, which.kind);

@@ -1,6 +1,7 @@
 import { type Call, prepareStore, type Session, withSession } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
-import { kindAndName, matchesType, warnOutsideContext } from '#app/query/object-ref.ts';
+import { checkContextNamespace } from '#app/query/context-namespace.ts';
+import { kindAndName, matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions, rejected, type UseCaseResult } from '#app/result.ts';
 import {
   ACTIVE_LABEL,
@@ -122,7 +123,7 @@ export function parseTestSubject(text: string): TestSubject {
 async function findSubject(session: Session, subject: TestSubject): Promise<RestorePoint> {
   if (typeof subject !== 'string') return findNewestBackup(session, subject.plan);
   const backup = await findReadyBackup(session, subject);
-  warnOutsideContext(session, backup.key);
+  checkContextNamespace(session, [backup.key]);
   return backup;
 }
 

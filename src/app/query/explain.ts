@@ -51,6 +51,7 @@ import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import type { Store } from '#store/port.ts';
 import { type ShownBackup, toBackupDocument, verdictFacts, withVerdicts } from './backup-verdicts.ts';
+import { preferContextNamespace } from './context-namespace.ts';
 import { explainPlan } from './explain-plan.ts';
 import { findSchedule, kindsFor } from './find-schedule.ts';
 import {
@@ -60,7 +61,6 @@ import {
   type ObjectRef,
   parseOrderRef,
   parseScheduleRef,
-  preferContextNamespace,
 } from './object-ref.ts';
 import { readOrderLog } from './order-job.ts';
 import { readEvents, readHealth } from './read-health.ts';
@@ -112,7 +112,7 @@ export async function explainObject(call: Call, name: string): Promise<ExplainRe
   const refIn = ({ forecastKinds }: Loaded): ObjectRef =>
     order ?? parseScheduleRef({ ...ports, forecastKinds }, name, true);
   return withEvaluation(
-    { ...call, focus: name.split('/')[1], needsInstallation: order !== undefined },
+    { ...call, focus: name.split('/')[1], needsInstallation: order !== undefined, onlyReads: true },
     (evaluation) => (order ? explainOrder : explainSchedule)(evaluation, refIn(evaluation)),
     async (session) => [
       await narrowSessionToBackupObject(order ? session : await withStoredHistory(session), refIn(session)),

@@ -13,15 +13,8 @@ import type { SourcedObject } from '#core/object/object.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
 import { plural } from '#core/text/plural.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
-import {
-  ambiguousName,
-  kindNames,
-  matchesRef,
-  type ObjectRef,
-  parseScheduleFilter,
-  preferContextNamespace,
-  warnOutsideContext,
-} from './object-ref.ts';
+import { checkContextNamespace, preferContextNamespace } from './context-namespace.ts';
+import { ambiguousName, kindNames, matchesRef, type ObjectRef, parseScheduleFilter } from './object-ref.ts';
 
 export interface FoundSchedule {
   readonly kind: ScheduleKind;
@@ -70,12 +63,30 @@ export function findSchedules(evaluation: Evaluation, ref: ObjectRef | undefined
   return { ...changeSet, schedules, diagnostics };
 }
 
-/** Throws unless exactly one schedule matches. */
-export function findSchedule(evaluation: Evaluation, ref: ObjectRef): ScheduleChanges {
+function onlyMatch(evaluation: Evaluation, ref: ObjectRef): ScheduleChanges {
   const { schedules } = findSchedules(evaluation, ref);
   if (schedules[0] === undefined || schedules.length > 1) throw ambiguousName(schedules, 'schedules');
-  warnOutsideContext(evaluation, schedules[0].key);
   return schedules[0];
+}
+
+/** Throws unless exactly one schedule matches. */
+export function findSchedule(evaluation: Evaluation, ref: ObjectRef): ScheduleChanges {
+  const schedule = onlyMatch(evaluation, ref);
+  checkContextNamespace(evaluation, [schedule.key]);
+  return schedule;
+}
+
+/** Like `findSchedule`, for all names of a call. It returns each schedule once. */
+export function findEachSchedule(
+  evaluation: Evaluation,
+  refs: readonly ObjectRef[],
+): readonly ScheduleChanges[] {
+  const schedules = [...new Set(refs.map((ref) => onlyMatch(evaluation, ref)))];
+  checkContextNamespace(
+    evaluation,
+    schedules.map(({ key }) => key),
+  );
+  return schedules;
 }
 
 /** Like `findSchedule`, and also returns the stored object. */

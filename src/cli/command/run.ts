@@ -70,8 +70,8 @@ scheduled runs too. --despite-running overrides these checks for the manual run.
 
 With -f, objects are written to the state directory (default: ./.minutehand).
 
-Without -n, all namespaces are searched. On a cluster, a match in the context's namespace is preferred.
-Otherwise, a name with several matches is an error.`,
+Without -n, the schedule must be in the context's namespace. If the context names none, all namespaces are
+searched, and a name with several matches is an error.`,
   examples: {
     'Run a CronJob now': 'run cronjob/nightly -n shop',
     'Run it with another variable, and print its log':

@@ -1,9 +1,18 @@
 import { EXIT, EXIT_BY_ERROR, type ExitCode } from '#app/exit-code.ts';
 import type { ClusterRequest } from '#app/ports.ts';
-import { distinctNotices, MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
+import {
+  distinctNotices,
+  MinutehandError,
+  NamespaceNeeded,
+  type Notice,
+  notice,
+  type UseCaseResult,
+} from '#app/result.ts';
 import type { Io } from '#cli/io.ts';
+import { maskText, newMask } from '#core/mask/mask.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { plural } from '#core/text/plural.ts';
+import { shellQuote } from '#core/text/shell-quote.ts';
 import { diagnosticsText } from '#render/diagnostics/diagnostic-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { fitMessage } from '#render/text/wrap.ts';
@@ -81,6 +90,15 @@ export async function printProblems(
     printNotice(io, item);
 }
 
+/** The typed command with -n. One that contains a secret is not repeated, because stderr may be a log. */
+function namespaceFix({ argv = [] }: Io, { namespace }: NamespaceNeeded): readonly string[] {
+  const end = argv.includes('--') ? argv.indexOf('--') : argv.length;
+  const words = argv.toSpliced(end, 0, '-n', namespace);
+  const hasSecret = words.some((word) => maskText(word, newMask()) !== word);
+  if (hasSecret) return [`fix: repeat the command with -n ${namespace}`];
+  return [`fix: run minutehand ${words.map(shellQuote).join(' ')}`];
+}
+
 /** Prints a MinutehandError from `run`, and turns it into an exit code. */
 export async function withErrorReporting(
   io: Io,
@@ -91,7 +109,8 @@ export async function withErrorReporting(
     return await run();
   } catch (error) {
     if (!(error instanceof MinutehandError)) throw error;
-    const { code, summary, details } = error;
+    const { code, summary } = error;
+    const details = error instanceof NamespaceNeeded ? namespaceFix(io, error) : error.details;
     if (code === 'Stopped') io.stderr.write('Stopped before anything was written.\n');
     if (summary !== undefined) printNotice(io, notice(summary, 'error'), details);
     const isLocalFile = code === 'InvalidInput' || code === 'InvalidConfig';

@@ -5,13 +5,8 @@ import { isSelected } from '#app/load/select.ts';
 import type { Session } from '#app/load/session.ts';
 import { findReadyBackup, importAdvice } from '#app/manual/find-backup.ts';
 import { withVerdicts } from '#app/query/backup-verdicts.ts';
-import {
-  ambiguousName,
-  kindAndName,
-  matchesType,
-  preferContextNamespace,
-  warnOutsideContext,
-} from '#app/query/object-ref.ts';
+import { checkContextNamespace, preferContextNamespace } from '#app/query/context-namespace.ts';
+import { ambiguousName, kindAndName, matchesType } from '#app/query/object-ref.ts';
 import { didYouMean, invalidOptions, MinutehandError, notice } from '#app/result.ts';
 import { isOfSameApplication, knownBackupsOf } from '#backups/api/plan-backups.ts';
 import { applicationIn } from '#backups/api/reference.ts';
@@ -98,7 +93,6 @@ function planNamed(session: Session, plans: readonly KubeObject[], name: string)
     throw new MinutehandError('NotFound', `no Plan named ${name} was found${advice}`);
   }
   if (matches.length > 1) throw ambiguousName(matches, 'Plans');
-  warnOutsideContext(session, match.key);
   return match.plan;
 }
 
@@ -232,13 +226,14 @@ export async function selectBackups(
   const settled = new Set<string>();
   for (const name of subjects.backups) {
     const backup = await findReadyBackup(session, name);
-    warnOutsideContext(session, backup.key);
     named.push({ ...NO_CHOICE, namespace: backup.key.namespace, plan: backup.plan, backup, isNamed: true });
     settled.add(applicationId(backup.object));
   }
   const namedBackups = named.flatMap(({ backup }) => backup ?? []);
-  await warnOfVerdicts(session, namedBackups);
   const allPlans = await findPlans(session, subjects.plans);
+  const namedPlans = typeof subjects.plans === 'string' ? [] : allPlans;
+  checkContextNamespace(session, [...namedBackups.map(({ key }) => key), ...namedPlans.map(keyOf)]);
+  await warnOfVerdicts(session, namedBackups);
   const plans = allPlans.filter((plan) => !settled.has(applicationId(plan)));
   const types = allPlans.length === 0 ? [] : [PLAN, BACKUP, RESTORE_JOB];
   const referents = referentsOf(await listTypes(session, types, () => inNamespacesOf(allPlans.map(keyOf))));

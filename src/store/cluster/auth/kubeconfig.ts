@@ -62,7 +62,7 @@ function fromObject(config: KubeConfigLike, request: KubeconfigRequest, { clock 
     throw new ConnectionError('the KubeConfig has no current cluster; load it, and set a context');
   return {
     cluster,
-    namespace: config.getContextObject(config.getCurrentContext())?.namespace,
+    namespace: config.getContextObject(config.getCurrentContext())?.namespace || undefined,
     contextName: config.getCurrentContext(),
     impersonation: impersonationHeaders({ as: config.getCurrentUser()?.impersonateUser }, request.as),
     async authenticate(): Promise<Credentials> {
