@@ -171,8 +171,8 @@ describe('run KIND/NAME on files', () => {
     [['cj/nightl'], 1, 'did you mean nightly?'],
     [['cj/broken'], 1, 'CronJob shop/broken is invalid: no run was started'],
     [['job/nightly'], 64, 'is not a schedule'],
-    [['cj/nightly', '--name', 'x'], 64, '--name can only be used with restorejob'],
-    [['cj/nightly', '--backup', 'x'], 64, '--backup can only be used with restorejob'],
+    [['cj/nightly', '--name', 'x'], 64, 'run does not restore'],
+    [['cj/nightly', '--backup', 'x'], 64, 'run does not restore'],
     [['cj/nightly', '--dry-run=server'], 64, 'requires a cluster'],
     [['cj/nightly', '--wait', '1m'], 64, 'needs a cluster'],
   ])('rejects the arguments %j', async (argv, code, message) => {
