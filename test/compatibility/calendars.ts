@@ -64,9 +64,12 @@ const CALENDARS: readonly Calendar[] = [
 /** Two days before the clocks change in Berlin. */
 const NOW = '2027-03-26T12:00:00Z';
 
-function manifestOf({ schedule, cron, except, zone = 'Etc/UTC' }: Calendar): string {
+function manifestOf(
+  { schedule, cron, except, zone = 'Etc/UTC' }: Calendar,
+  added: Record<string, string>,
+): string {
   const [kind, namespace, name] = schedule.split(/[ /]/);
-  const annotations = { cron, ...(except && { except }) };
+  const annotations = { cron, ...(except && { except }), ...added };
   const sketch: MemberSketch =
     kind === 'Plan'
       ? { name, plan: true, cron: `CRON_TZ=${zone} 0 0 * * *` }
@@ -74,8 +77,13 @@ function manifestOf({ schedule, cron, except, zone = 'Etc/UTC' }: Calendar): str
   return JSON.stringify(memberObjects([{ ...sketch, group: '', annotations }], namespace)[0]);
 }
 
-export async function slotsOf(run: Run, calendar: Calendar): Promise<string> {
-  const { stdout } = await inDirectory({ 'in.json': manifestOf(calendar) }, (cwd) =>
+/** @param added further annotations, without their prefix */
+export async function slotsOf(
+  run: Run,
+  calendar: Calendar,
+  added: Record<string, string> = {},
+): Promise<string> {
+  const { stdout } = await inDirectory({ 'in.json': manifestOf(calendar, added) }, (cwd) =>
     run(`next -f in.json --count 5 --now ${NOW} -o json`, cwd),
   );
   const [{ slots }] = JSON.parse(stdout).schedules;

@@ -16,9 +16,11 @@ const CONTROLS = [
 
 describe.each(releasesWith('calendars'))('%s', (release) => {
   const calendars: (Calendar & { slots: string })[] = released(`${release}/calendars`);
+  // The upgrade guide's step for those who want the earlier rule for clock changes.
+  const added = ['0.8.0', '0.9.0'].includes(release) ? { dst: 'clean' } : {};
 
   test.each(calendars)('calendar %# of $schedule keeps the slots of $cron', async (calendar) => {
-    expect(await slotsOf(run, calendar)).toBe(calendar.slots);
+    expect(await slotsOf(run, calendar, added)).toBe(calendar.slots);
   });
 });
 

@@ -305,7 +305,7 @@ function defaultsFields() {
     grace: duration('Allowance for a late tick (default: 90s)'),
     dst: described(
       z.literal('safe'),
-      'Handle daylight saving changes like Vixie cron: no skipped or repeated runs',
+      'Use the safe rule for clock changes also for CronJobs that are not handed over',
     ),
   };
 }

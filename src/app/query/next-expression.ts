@@ -50,8 +50,8 @@ function compileExpression(input: TimingInput): CompiledTiming {
   const prefix = splitZonePrefix(input.expression.trim(), input.dialect, false);
   const { zone, rest: cron } = prefix.kind === 'zone' ? prefix : { zone: input.zone, rest: input.expression };
   if (!SEVERAL_ENTRIES.test(cron) && !needsExtendedDays(cron.toUpperCase(), CALENDAR_DIALECT)) return plain;
-  // A calendar takes only the zone and the DST rule from this expression.
-  const spec = compileTiming({ ...input, zone, expression: '@daily' });
+  // A calendar takes only the zone and the DST rule from this expression. Only Minutehand runs calendars.
+  const spec = compileTiming({ ...input, zone, expression: '@daily', dst: 'safe' });
   return spec.ok ? compileCalendar(spec.timing, { cron, except: '', seed: '', mayEnd: false }) : spec;
 }
 

@@ -4,6 +4,7 @@ import { type CompiledTrigger, triggerDstNotes } from '#core/forecast/triggers.t
 import type { Finding, Schedule } from '#core/kind/kind.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { DST_ANNOTATION } from '#core/object/annotations.ts';
 import { keyText } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
@@ -16,9 +17,9 @@ import { type CheckContext, forecastEntryOf, kindOf } from './check-object.ts';
 
 const MAX_NAMED = 5;
 
-/** The safe rule changes only expressions with one fixed hour and minute. */
 function clockFix({ timing, compiled }: CompiledTrigger): string {
-  if (compiled.fields.fixedTime && timing.safeDstFix !== undefined) return timing.safeDstFix;
+  if (compiled.fields.fixedTime && timing.readsDstAnnotation)
+    return `set the annotation ${DST_ANNOTATION}: safe`;
   return 'choose a time outside the hour in which the clocks change, or use UTC';
 }
 

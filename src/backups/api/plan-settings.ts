@@ -90,7 +90,7 @@ export const PLAN_DEFAULTS = {
 const SETTINGS = {
   ...PLAN_DEFAULTS,
   suspend: { annotation: SUSPEND_ANNOTATION, example: 'true', read: oneOf('true', 'false') },
-  dst: { annotation: DST_ANNOTATION, example: 'safe', read: oneOf('safe') },
+  dst: { annotation: DST_ANNOTATION, example: 'safe', read: oneOf('safe', 'clean') },
   deadline: { annotation: 'minutehand.dev/starting-deadline-seconds', example: 3600, read: readCount },
   verify: { annotation: 'minutehand.dev/verify', example: 'each', read: readVerifySchedule },
   verifyCheck: { annotation: 'minutehand.dev/verify-check', example: 'select true', read: String },

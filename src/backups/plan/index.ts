@@ -115,6 +115,17 @@ function openPlan(object: KubeObject, context: OpenContext): Opened {
   return { state: 'open', schedule: scheduleOf(object, { spec, own }, { ...anchor, findings }, context) };
 }
 
+function planTiming(
+  object: KubeObject,
+  spec: PlanSpec,
+  own: PlanSettings,
+  context: OpenContext,
+): TimingSource {
+  if (isObserved(context)) return cozystackTiming(spec.schedule);
+  // Cozystack's controller has no safe rule for clock changes.
+  return hasOtherWriter(object, context) ? timingOf(spec.schedule) : managedTiming(spec.schedule, own.dst);
+}
+
 function scheduleOf(
   object: KubeObject,
   { spec, own }: { readonly spec: PlanSpec; readonly own: PlanSettings },
@@ -136,7 +147,7 @@ function scheduleOf(
     ...(!isOwn && { minSpacingSeconds: COZYSTACK_WINDOW_SECONDS }),
     ...(isHeld && { heldSlot: heldSlotOf(object) }),
     concurrency: isHeld ? 'Forbid' : (isOwn && own.concurrencyPolicy) || 'Allow',
-    timing: isOwn ? managedTiming(spec.schedule, own.dst) : cozystackTiming(spec.schedule),
+    timing: planTiming(object, spec, own, context),
     anchor: anchor.at,
     anchorFrom: anchor.from,
     resumed: false,

@@ -1,7 +1,6 @@
 import * as z from 'zod/mini';
 import { TypedReference } from '#backups/api/reference.ts';
 import type { TimingSource } from '#core/model/timing-source.ts';
-import { DST_ANNOTATION } from '#core/object/annotations.ts';
 import { DIALECTS, type DstRule } from '#core/slot/dialect.ts';
 import type { TimingProblem } from '#core/slot/timing.ts';
 
@@ -54,8 +53,7 @@ export function timingOf(schedule: PlanSchedule): TimingSource {
   return { ...timing, refused };
 }
 
-/** The timing of a Plan that Minutehand schedules. Cozystack's controller has no safe DST rule. */
-export function managedTiming(schedule: PlanSchedule, dst: DstRule = 'clean'): TimingSource {
-  const safeDstFix = `add this line to the Plan's annotations: ${DST_ANNOTATION}: safe`;
-  return { ...timingOf(schedule), dst, safeDstFix };
+/** The timing of a Plan that Minutehand schedules. */
+export function managedTiming(schedule: PlanSchedule, dst: DstRule = 'safe'): TimingSource {
+  return { ...timingOf(schedule), dst, readsDstAnnotation: true };
 }

@@ -10,7 +10,7 @@ export type VerifySchedule = 'each' | Timing;
 export function readVerifySchedule(text: string): VerifySchedule {
   if (text === 'each') return text;
   if (/^\w*$/.test(text)) throw new Error('is neither each nor a cron expression');
-  const compiled = compileTiming({ expression: text, dialect: DIALECTS.plan, zone: 'UTC' });
+  const compiled = compileTiming({ expression: text, dialect: DIALECTS.plan, zone: 'UTC', dst: 'safe' });
   if (!compiled.ok) throw new Error(`is neither each nor a cron expression: ${compiled.problem.what}`);
   if (neverFires(compiled.timing)) throw new Error('never fires');
   return compiled.timing;

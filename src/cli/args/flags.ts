@@ -99,7 +99,7 @@ export const decisionFlags = {
     'DURATION',
     'Allowance for a late tick (default: 90s); 0s applies deadlines exactly',
   ),
-  dst: choiceFlag(['safe'], 'Handle daylight saving changes like Vixie cron: no skipped or repeated runs'),
+  dst: choiceFlag(['safe'], 'Use the safe rule for clock changes also for CronJobs that are not handed over'),
   config: optionalFlag(
     readText,
     'FILE',

@@ -54,13 +54,21 @@ interface PastRecord {
   readonly editedAt: Instant | undefined;
   /** The slots that the calendar's annotations give. */
   readonly calendar: Timing;
+  /** The calendar under the clean rule for clock changes, which may have applied when the record was written. */
+  readonly cleanCalendar: Timing;
   /** The slots of the spec's expression, which the usual controller follows after a hand-back. */
   readonly spec: Timing;
 }
 
+/** The second pass of a repeated time counts too. A change to the safe rule drops that slot, and does not move it. */
+function isInCalendar({ calendar, cleanCalendar }: PastRecord, slot: Instant): boolean {
+  return isSlotOf(calendar, slot) || isSlotOf(cleanCalendar, slot);
+}
+
 /** Whether a tick started the handled slot (cases 1, 3 and 4), and not the usual controller (cases 2 and 5). */
-function wasTickInterrupted({ recorded, handled, editedAt, calendar, spec }: PastRecord): boolean {
-  const isCalendarSlot = isSlotOf(calendar, handled);
+function wasTickInterrupted(record: PastRecord): boolean {
+  const { recorded, handled, editedAt, spec } = record;
+  const isCalendarSlot = isInCalendar(record, handled);
   // Without a known edit, the tick must have started exactly the recorded slot.
   if (editedAt === undefined) return isCalendarSlot && recorded === handled;
   // The usual controller starts only slots of the spec. So a slot that is in neither was started by a tick, and the
@@ -82,14 +90,15 @@ function firstDueTime(record: PastRecord): number {
  * Whether an edit has moved the recorded slot after it became due (cases 8 and 9). For example, a job is paused over
  * its slot of 18:00, and the commit that resumes it moves the time to 06:00. The run of 18:00 is still due.
  */
-function isMovedAfterPassing({ recorded, handled, editedAt, calendar }: PastRecord): boolean {
-  const isStillInCalendar = isSlotOf(calendar, recorded);
+function isMovedAfterPassing(record: PastRecord): boolean {
+  const { recorded, handled, editedAt, calendar } = record;
+  const isStillInCalendar = isInCalendar(record, recorded);
   const isExcludedNow = exclusionAt(calendar, recorded) !== undefined;
   if (isStillInCalendar || isExcludedNow) return false;
   if (editedAt === undefined || editedAt >= recorded) return true;
   // The last known edit came before the slot, but an edit that only removes an annotation may leave no time. In case 9,
   // the run of 02:00 came after the known edit, and the calendar has no such slot. So there was a later edit.
-  const hasUntimedEdit = editedAt <= handled && !isSlotOf(calendar, handled);
+  const hasUntimedEdit = editedAt <= handled && !isInCalendar(record, handled);
   return hasUntimedEdit;
 }
 
@@ -99,15 +108,17 @@ function readPastRecord(schedule: Schedule, handled: Instant, now: Instant): Pas
   const recorded = recordedNextSlot(object);
   if (recorded === undefined || recorded > now) return undefined;
   const calendar = compileSchedule(schedule);
+  const cleanCalendar = compileSchedule({ timing: { ...timing, dst: 'clean' } });
   // With a calendar, `expression` is the calendar's text, and `specExpression` keeps that of the spec.
   const spec = compileTiming({ ...timing, expression: timing.calendar?.specExpression ?? timing.expression });
-  if (!calendar.ok || !spec.ok) return undefined;
+  if (!calendar.ok || !cleanCalendar.ok || !spec.ok) return undefined;
   return {
     recorded: instant(recorded),
     handled,
     editedAt: writtenByOthersAt(object, now),
     // The lower bound hides the slots before the recorded one, and the handled slot may be among them.
     calendar: withoutLowerBound(calendar.timing),
+    cleanCalendar: withoutLowerBound(cleanCalendar.timing),
     spec: withoutLowerBound(spec.timing),
   };
 }

@@ -16,8 +16,8 @@ export interface TimingSource extends TimingInput {
   readonly refused?: TimingProblem;
   /** If set, firing more than hourly is a warning, with this reason. */
   readonly oftenBecause?: string;
-  /** Tells the user how to select the safe DST rule, if the schedule can. */
-  readonly safeDstFix?: string;
+  /** The annotation `dst` selects the rule for clock changes. */
+  readonly readsDstAnnotation?: boolean;
   /** Describes the source of an inherited time zone or jitter window. */
   readonly zoneFrom?: string;
   readonly jitterFrom?: string;

@@ -135,7 +135,7 @@ function countInSegment(
 ): number {
   const offset = span.offsets[index] ?? 0;
   const moved = timing.safe && from === span.starts[index] && missesOne(timing, span, index);
-  // A time moved out of a gap can coincide with the next day's slot. They count as one slot.
+  // A time moved out of a gap can coincide with other slots. They count as one slot.
   const start = Math.ceil((from + offset + (moved ? 1 : 0)) / 60);
   const fresh = Math.max(start, firstLocal(timing, span, index));
   return (moved ? 1 : 0) + countMatches(timing, start, fresh, Math.ceil((stop + offset) / 60));

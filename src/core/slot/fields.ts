@@ -17,8 +17,10 @@ export interface CronFields {
   readonly either: boolean;
   /** Nothing restricts the day. */
   readonly everyDay: boolean;
-  /** Minute and hour are single numbers. The safe DST rule applies only to such expressions. */
+  /** Neither minute nor hour begins with `*`. As in Vixie cron, the safe DST rule applies only to such expressions. */
   readonly fixedTime: boolean;
+  /** Minute and hour are single numbers. */
+  readonly singleTime: boolean;
   readonly extended: ExtendedSets | undefined;
 }
 
@@ -37,5 +39,6 @@ export const NO_FIELDS: CronFields = {
   either: false,
   everyDay: false,
   fixedTime: false,
+  singleTime: false,
   extended: undefined,
 };

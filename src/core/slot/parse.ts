@@ -56,9 +56,15 @@ export function parseFields(
     weekdays: weekdays & ~STAR_BIT,
     either,
     everyDay: isEveryDay(days & ~STAR_BIT, months & ~STAR_BIT, weekdays & ~STAR_BIT, either),
-    fixedTime: numberAt(text, minuteAt, minuteEnd) >= 0 && numberAt(text, hourAt, hourEnd) >= 0,
+    fixedTime: !isWildcardAt(text, minuteAt) && !isWildcardAt(text, hourAt),
+    singleTime: numberAt(text, minuteAt, minuteEnd) >= 0 && numberAt(text, hourAt, hourEnd) >= 0,
     extended,
   };
+}
+
+/** Kubernetes reads `?` as `*`. */
+function isWildcardAt(text: string, at: number): boolean {
+  return text[at] === '*' || text[at] === '?';
 }
 
 function isEveryDay(days: number, months: number, weekdays: number, either: boolean): boolean {

@@ -14,8 +14,6 @@ export interface CalendarExplanation {
   readonly exclusions: readonly string[];
   /** The exclusion that covers the present, and when the excluded time ends. */
   readonly current: { readonly text: string; readonly until: Instant | undefined } | undefined;
-  /** Some lines follow the safe DST rule only because of their hashed hour. */
-  readonly hasSafeHours: boolean;
 }
 
 /** Returns undefined unless the schedule has a valid calendar. */
@@ -37,6 +35,5 @@ export function explainCalendar(
     replaced: cron === undefined ? undefined : specExpression,
     exclusions: exclusions.map(({ text }) => text),
     current: current && { text: current.text, until: firstOpenTime(timing, now) },
-    hasSafeHours: timing.safe && timing.dst === 'clean',
   };
 }

@@ -10,6 +10,7 @@ import { isObject } from '#core/object/canonical.ts';
 import { groupIdOf } from '#core/object/group.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
+import { isDstRule } from '#core/slot/dialect.ts';
 import { commandMistakes } from '#kubernetes/api/command-mistakes.ts';
 import { invalidField, issueFinding } from '#kubernetes/api/issue.ts';
 import type { JobContext } from '#kubernetes/api/job-name.ts';
@@ -59,10 +60,10 @@ export function cronJobMistakes({ spec }: KubeObject): readonly Finding[] {
 /** Reports an unknown value of the DST annotation, which would otherwise go unnoticed until the next clock change. */
 export function dstFindings(object: KubeObject): Finding[] {
   const value = object.metadata.annotations?.[DST_ANNOTATION];
-  if (value === undefined || value === 'safe') return [];
+  if (value === undefined || isDstRule(value)) return [];
   const what = `the annotation ${DST_ANNOTATION} is ${JSON.stringify(value.slice(0, 40))}, which has no effect`;
   const path = ['metadata', 'annotations', DST_ANNOTATION];
-  return [{ ...invalidField(path, what, 'set it to safe or remove it'), severity: 'warning' }];
+  return [{ ...invalidField(path, what, 'set it to safe or clean, or remove it'), severity: 'warning' }];
 }
 
 const SCHEDULING_KEYS = [CRON_ANNOTATION, EXCEPT_ANNOTATION, GROUP_ANNOTATION, AFTER_ANNOTATION];

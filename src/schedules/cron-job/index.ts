@@ -11,7 +11,7 @@ import { readTime, timeOf } from '#core/object/time-field.ts';
 import { controlledOrChangedKeys } from '#core/run/changed-run.ts';
 import { manualName } from '#core/run/manual-name.ts';
 import { singleRunPlan } from '#core/run/plan.ts';
-import { DIALECTS } from '#core/slot/dialect.ts';
+import { DIALECTS, type DstRule, isDstRule } from '#core/slot/dialect.ts';
 import { CRON_JOB_TIMER } from '#kubernetes/api/cron-job-timer.ts';
 import { hostNameSuffixLength } from '#kubernetes/api/job-name.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
@@ -74,26 +74,36 @@ function noSpec(object: KubeObject, anchor: Anchor): Finding[] {
   return [...zodFindings(issues, body, []), ...anchor.findings];
 }
 
-const SAFE_DST_FIX = `add this line to the CronJob's annotations: ${DST_ANNOTATION}: safe`;
+/** The built-in controller has only the clean rule, so the annotation counts only if Minutehand starts the runs. */
+function dstRuleOf({ metadata }: KubeObject, { settings, handedOver }: OpenContext): DstRule {
+  const chosen = isManaged(settings) ? metadata.annotations?.[DST_ANNOTATION] : undefined;
+  if (isDstRule(chosen)) return chosen;
+  return handedOver ? 'safe' : (settings.dst ?? 'clean');
+}
 
 /** `timeZone` defaults to the configured zone, then UTC. `@every` counts from the anchor. */
-function timingOf(object: KubeObject, spec: TimingFields, anchor: Anchor, settings: Settings): TimingSource {
-  // Only managed CronJobs can opt in to the `safe` rule, because the built-in controller does not support it.
-  const asksForSafe = isManaged(settings) && object.metadata.annotations?.[DST_ANNOTATION] === 'safe';
+function timingOf(
+  object: KubeObject,
+  spec: TimingFields,
+  anchor: Anchor,
+  context: OpenContext,
+): TimingSource {
+  const { settings } = context;
   return {
     expression: spec.schedule,
     expressionPath: ['spec', 'schedule'],
     dialect: DIALECTS.kubernetes,
     zone: spec.timeZone ?? settings.defaultTimeZone,
     zonePath: ['spec', 'timeZone'],
-    dst: settings.dst === 'safe' || asksForSafe ? 'safe' : 'clean',
-    ...(isManaged(settings) && { safeDstFix: SAFE_DST_FIX }),
+    dst: dstRuleOf(object, context),
+    readsDstAnnotation: isManaged(settings),
     every: anchor.at,
     allowStoredPrefix: true,
   };
 }
 
-function openCronJob(object: KubeObject, { settings, now }: OpenContext): Opened {
+function openCronJob(object: KubeObject, context: OpenContext): Opened {
+  const { settings, now } = context;
   const spec = specOf(object);
   const anchor = anchorOf(object, now);
   if (!isObject(object.spec)) return { state: 'invalid', findings: noSpec(object, anchor) };
@@ -109,23 +119,23 @@ function openCronJob(object: KubeObject, { settings, now }: OpenContext): Opened
     return {
       state: 'invalid',
       findings,
-      ...(fields && { timing: timingOf(object, fields, anchor, settings) }),
+      ...(fields && { timing: timingOf(object, fields, anchor, context) }),
     };
   }
   findings.push(...nameWarnings(name), ...dstFindings(object), ...warnings(spec, parsed.data, settings));
   findings.push(...misplacedKeyFindings(object));
-  return { state: 'open', schedule: scheduleOf(object, parsed.data, { ...anchor, findings }, settings) };
+  return { state: 'open', schedule: scheduleOf(object, parsed.data, { ...anchor, findings }, context) };
 }
 
-function scheduleOf(object: KubeObject, spec: CronJobSpec, anchor: Anchor, settings: Settings): Schedule {
+function scheduleOf(object: KubeObject, spec: CronJobSpec, anchor: Anchor, context: OpenContext): Schedule {
   const deadline = spec.startingDeadlineSeconds;
   const { ttlSecondsAfterFinished: ttl, completions } = jobSpecOf(specOf(object));
-  const seconds = deadline === undefined ? undefined : Math.max(deadline, settings.graceSeconds);
+  const seconds = deadline === undefined ? undefined : Math.max(deadline, context.settings.graceSeconds);
   return {
     object,
     suspended: spec.suspend === true,
     concurrency: spec.concurrencyPolicy ?? 'Allow',
-    timing: timingOf(object, spec, anchor, settings),
+    timing: timingOf(object, spec, anchor, context),
     anchor: anchor.at,
     anchorFrom: anchor.from,
     resumed: false,

@@ -28,7 +28,6 @@ async function warningsAbout(predecessor: string, follower: string, annotations 
 }
 
 test.each([
-  [`0 2 * * * @${BERLIN}`, `0 3 * * * @${BERLIN}`, '2027-03-28T01:00:00Z'],
   ['0 2 * * *', `0 3 * * * @${BERLIN}`, '2027-03-28T01:00:00Z'],
   ['0 2 * * MON-FRI', `0 3 * * MON-FRI @${BERLIN}`, '2027-03-29T01:00:00Z'],
   ['0 2 * * SAT', `0 3 * * SAT @${BERLIN}`, undefined],
@@ -47,6 +46,7 @@ test.each([
 
 test.each([
   ['the same zone', `0 4 * * * @${BERLIN}`, `0 5 * * * @${BERLIN}`],
+  ['a predecessor in the skipped hour', `0 2 * * * @${BERLIN}`, `0 3 * * * @${BERLIN}`],
   ['two zones with a margin', '0 1 * * *', `0 5 * * * @${BERLIN}`],
   ['a follower in the repeated hour', `0 1 * * * @${BERLIN}`, `30 2 * * * @${BERLIN}`],
   ['a daily follower of a weekday job', '0 2 * * MON-FRI', '0 3 * * *'],
@@ -68,8 +68,10 @@ test('a holiday of the predecessor gets no warning, because it holds the followe
   expect(await warningsAbout('0 2 * * *', '0 3 * * *', { except: '2027-05-06' })).toEqual([]);
 });
 
-test('dst: safe on the predecessor ends the warning about the skipped hour', async () => {
-  expect(await warningsAbout(`0 2 * * * @${BERLIN}`, `0 3 * * * @${BERLIN}`, { dst: 'safe' })).toEqual([]);
+test('dst: clean on the predecessor gets a warning about the skipped hour', async () => {
+  expect(await warningsAbout(`0 2 * * * @${BERLIN}`, `0 3 * * * @${BERLIN}`, { dst: 'clean' })).toEqual([
+    expect.stringContaining('has no new run before the slot 2027-03-28T01:00:00Z'),
+  ]);
 });
 
 test.each([

@@ -23,10 +23,10 @@ async function siteAt(time: string, annotations: Record<string, string>): Promis
 }
 
 test.each([
-  ['03-28', {}, ['03-28', '03-30']],
-  ['03-28', { dst: 'safe' }, ['03-29', '03-30']],
-  ['10-24', {}, ['10-25', '10-25', '10-26']],
-  ['10-24', { dst: 'safe' }, ['10-24', '10-25', '10-26']],
+  ['03-28', { dst: 'clean' }, ['03-28', '03-30']],
+  ['03-28', {}, ['03-29', '03-30']],
+  ['10-24', { dst: 'clean' }, ['10-25', '10-25', '10-26']],
+  ['10-24', {}, ['10-24', '10-25', '10-26']],
 ])(
   'from %s, a Plan at 02:30 in Berlin with %j stays healthy and keeps %j',
   async (day, annotations, dates) => {
@@ -44,9 +44,10 @@ test.each([
 );
 
 test.each([
-  [{}, 'healthy'],
+  [{ dst: 'clean' }, 'healthy'],
+  [{}, 'overdue'],
   [{ dst: 'safe' }, 'overdue'],
-  [{ dst: 'save' }, 'invalid'],
+  [{ dst: 'claen' }, 'overdue'],
 ])('with %j, a Plan without a run in the short night is %s', async (annotations, state) => {
   const site = await siteAt('2026-03-28T01:40:00Z', annotations);
   site.now = instant(site.now + 86_400);
@@ -58,9 +59,10 @@ async function run(line: string): Promise<string> {
     list(...DUMP_CLASS, ...plannedDatabase('shop', cron, { annotations }));
   const job = cronJob('report');
   const cwd = await temporaryFolder({
-    'clean.yaml': plan(CRON),
-    'safe.yaml': plan(CRON, { 'minutehand.dev/dst': 'safe' }),
+    'clean.yaml': plan(CRON, { 'minutehand.dev/dst': 'clean' }),
+    'safe.yaml': plan(CRON),
     'twice.yaml': plan('CRON_TZ=Europe/Berlin 30 2,14 * * *'),
+    'step.yaml': plan('CRON_TZ=Europe/Berlin 30 */2 * * *'),
     'a-job.yaml': list({ ...job, spec: { ...job.spec, schedule: '30 2 * * *', timeZone: 'Europe/Berlin' } }),
     'observe.yaml': 'backupPlan: observe',
   });
@@ -84,8 +86,9 @@ test.each([
 test.each([
   ['-f clean.yaml', [LINE]],
   ['-f safe.yaml', []],
-  ['-f twice.yaml', ['use UTC']],
-  ['-f clean.yaml --config observe.yaml', ['use UTC']],
+  ['-f twice.yaml', []],
+  ['-f step.yaml', ['use UTC']],
+  ['-f safe.yaml --config observe.yaml', ['use UTC']],
   ['-f a-job.yaml -f clean.yaml', ['use UTC', LINE]],
 ])('validate %s advises %j', async (flags, fixes) => {
   const { diagnostics } = JSON.parse(await run(`validate ${flags}`));

@@ -101,6 +101,7 @@ function planOf(index: number, dice: SeededRandom, wish: GeneratorOptions): Plan
     when: {
       expression: isValid ? expressionOf(dice, wish) : dice.pick(BAD),
       zone: zoneOf(dice) ?? 'UTC',
+      isSafe: true,
     },
     isValid,
   };

@@ -143,10 +143,10 @@ test('validate does not warn about a short TTL on a handed-over CronJob', async 
   expect(await codes(HANDOVER)).not.toContain('ShortTimeToLive');
 });
 
-test('a handed-over CronJob can run a slot that a clock change skips', async () => {
+test('a handed-over CronJob runs a slot that a clock change skips', async () => {
   const spec = { suspend: true, schedule: '30 2 * * *', timeZone: 'Europe/Berlin' };
   const cronJob = cronJobNamed('s', spec, { lastScheduleTime: '2027-03-27T01:30:00Z' });
-  const given = annotated(cronJob, { ...HANDOVER, 'minutehand.dev/dst': 'safe' });
+  const given = annotated(cronJob, HANDOVER);
   const { json } = await runOnObjects(['plan'], [given], { now: '2027-03-28T01:00:10Z', config });
   expect(json.schedules[0].verdict).toMatchObject({ code: 'fired', slot: '2027-03-28T01:00:00Z' });
 });

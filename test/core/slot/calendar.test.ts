@@ -113,7 +113,7 @@ interface Case {
 const matchesAny = (rules: readonly Rule[], wall: Date) => rules.some(({ matches }) => matches(wall));
 
 function searchEveryMinute(minutes: readonly Minute[], { lines, exclusions, dst }: Case): Instant[] {
-  const safe = lines.filter(({ text }) => dst === 'safe' && /^\d+ \d+ /.test(text));
+  const safe = lines.filter(({ text }) => dst === 'safe' && /^[^*]\S* [^*]/.test(text));
   const clean = lines.filter((line) => !safe.includes(line));
   const slots: Instant[] = [];
   let unseen = Number(minutes[0]?.wall);

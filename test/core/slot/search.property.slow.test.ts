@@ -51,7 +51,11 @@ describe('the slot search compared with brute force', () => {
           // Use the time of the change, so that most cases hit the skipped or repeated hour.
           const local = new Date((change + (index % 3) * 1200) * 1000);
           const day = drawn[index % drawn.length]?.split(' ').slice(2).join(' ') ?? '* * *';
-          const times = [drawn[index % drawn.length] ?? '', `${local.getUTCMinutes()} ${index % 4} ${day}`];
+          const times = [
+            drawn[index % drawn.length] ?? '',
+            `${local.getUTCMinutes()} ${index % 4} ${day}`,
+            `0,15,45 0-3,23 ${day}`,
+          ];
           for (const expression of times) {
             const from = instant(change - 6 * HOUR);
             const end = instant(change + 30 * HOUR);

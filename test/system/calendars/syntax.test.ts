@@ -47,16 +47,20 @@ test('H has the released values for shop/report', async () => {
 });
 
 test.each(['2027-03-27T12:00:00Z', '2027-10-30T12:00:00Z'])(
-  'a hashed hour runs once in the clock change after %s',
+  'despite dst: clean, a hashed hour runs once in the clock change after %s',
   async (start) => {
-    const slots = await slotsOf({ zone: 'Europe/Berlin', keys: { cron: 'H H(2-2) * * *' } }, start, 2);
+    const slots = await slotsOf(
+      { zone: 'Europe/Berlin', keys: { cron: 'H H(2-2) * * *', dst: 'clean' } },
+      start,
+      2,
+    );
     const days = slots.map((slot) => Math.ceil((Date.parse(slot) - Date.parse(start)) / 86_400_000));
     expect(days).toEqual([1, 2]);
   },
 );
 
-test('dst: safe applies to a fixed line, although another line has a step', async () => {
-  const keys = { cron: '15 2 * * *; */40 2 * * *', dst: 'safe' };
+test('the safe rule applies to a fixed line, although another line has a step', async () => {
+  const keys = { cron: '15 2 * * *; */40 2 * * *' };
   const slots = await slotsOf({ zone: 'Europe/Berlin', keys }, '2027-10-30T12:00:00Z', 5);
   expect(slots.map((slot) => slot.slice(11, 16))).toEqual(['00:00', '00:15', '00:40', '01:00', '01:40']);
 });
@@ -177,9 +181,10 @@ test.each([
 );
 
 test.each([
-  [{ cron: '0 * * * *; 30 2 * * *' }, ['ClockChange']],
+  [{ cron: '0 * * * *; 30 2 * * *' }, []],
+  [{ cron: '0 * * * *; 30 2 * * *', dst: 'clean' }, ['ClockChange']],
   [{ cron: '0 * * * *; 30 4 * * *' }, []],
-  [{ cron: '30 2 * * *', except: '* * * * SUN' }, []],
+  [{ cron: '30 2 * * *', except: '* * * * SUN', dst: 'clean' }, []],
 ])('in Berlin, %j gets the advice %j', async (keys, codes) => {
   const notes = await findingsOf(calendarSchedule({ zone: 'Europe/Berlin', keys }), 'note');
   expect(notes.map(({ code }: { code: string }) => code)).toEqual(codes);

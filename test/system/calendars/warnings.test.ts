@@ -72,10 +72,10 @@ test.each([
 });
 
 test.each([
-  ['a handed-over CronJob', { keys: { cron: '30 2 * * 0L' } }, [true]],
+  ['a CronJob with dst: clean', { keys: { cron: '30 2 * * 0L', dst: 'clean' } }, [true]],
   ['a line with a step', { keys: { cron: '*/30 2 * * 0L' } }, [false]],
   ['a CronJob that Kubernetes runs', { keys: { scheduler: undefined }, spec: { suspend: false } }, [false]],
-  ['a CronJob that has the rule', { keys: { cron: '30 2 * * 0L', dst: 'safe' } }, []],
+  ['a handed-over CronJob', { keys: { cron: '30 2,14 * * 0L' } }, []],
 ])(
   'the notes on a clock change for %s name the safe rule only if it helps',
   async (_name, parts, expected) => {

@@ -51,7 +51,10 @@ test.each(tableRows('how-a-tick-decides.md', '| Expression | Rule'))(
   '%s under the %s rule has the slots %s in March, and %s in October',
   async (cron, rule, inMarch, inOctober) => {
     async function slotsOn(day: string): Promise<string> {
-      const slots = await slotsAfter(`${day}T00:00:00+02:00`, { cron, dst: rule === 'safe' ? rule : 'None' });
+      const slots = await slotsAfter(`${day}T00:00:00+02:00`, {
+        cron,
+        dst: rule === 'clean' ? rule : 'None',
+      });
       const ofDay = slots.filter((slot) => slot.startsWith(day));
       return ofDay.map((slot) => slot.slice(11, 16) + slot.slice(19)).join(', ') || 'None';
     }

@@ -9,6 +9,7 @@ const HISTORIES = IS_LONG ? 100 * RANDOM_FACTOR : 20;
 const EXPECTED_EVENTS = [
   ...['move', 'exclude', 'pause', 'resume', 'outage', 'killed tick', 'expiry', 'slot without a run'],
   ...['tick starts', 'late start', 'backfill starts', 'run starts', 'follower starts'],
+  ...['rule', 'skipped time starts', 'second pass starts', 'second pass is no slot'],
 ];
 
 test(

@@ -26,10 +26,10 @@ const CLOCK_CHANGES = {
   safe: 'a fixed time skipped by a clock change runs at the change, and a repeated time runs once',
 };
 
-function clockText({ dst, calendar }: TimingExplanation): string {
-  if (!calendar?.hasSafeHours) return CLOCK_CHANGES[dst];
-  if (calendar.lines.length === 1) return CLOCK_CHANGES.safe;
-  return `a fixed time with H in its hour runs exactly once; on other lines, ${CLOCK_CHANGES.clean}`;
+function clockText({ dst, safeLines }: TimingExplanation): string {
+  if (!safeLines.includes(true)) return CLOCK_CHANGES.clean;
+  if (!safeLines.includes(false)) return CLOCK_CHANGES.safe;
+  return `a fixed time ${dst === 'safe' ? '' : 'with H in its hour '}runs exactly once; on other lines, ${CLOCK_CHANGES.clean}`;
 }
 
 export function timingFacts(timing: TimingExplanation, words?: string): readonly Fact[] {

@@ -50,7 +50,7 @@ export const expressions: fc.Arbitrary<string> = fc
   )
   .map((fields) => fields.join(' '));
 
-/** Expressions with a single minute and hour. The safe DST rule affects only these. */
+/** Expressions with a single minute and hour. */
 export const fixedTimes: fc.Arbitrary<string> = fc
   .tuple(
     fc.integer({ min: 0, max: 59 }),

@@ -116,7 +116,7 @@ export function bruteForce(expression: string, zone: string, from: number, end: 
   return slots;
 }
 
-const plainTime = /^\d+ \d+ /;
+const plainTime = /^[^*?\s]\S* [^*?\s]/;
 
 /** The safe rule: a skipped fixed time fires when the gap ends, and a repeated one fires once. */
 export function bruteForceSafe(expression: string, zone: string, from: number, end: number): number[] {

@@ -71,7 +71,11 @@ export function latestSlot({
   runs,
   now,
 }: Omit<ScheduleState, 'strangers'>): number | undefined {
-  const when = { expression: timetable.expression, zone: timetable.zone ?? 'UTC' };
+  const when = {
+    expression: timetable.expression,
+    zone: timetable.zone ?? 'UTC',
+    isSafe: timetable.kind === 'Plan',
+  };
   const proved = provedSlot(schedule, runs);
   return latestIn(when, proved === undefined ? anchorOf(schedule) : proved - 1, now);
 }

@@ -7,6 +7,8 @@ import { IANAZone } from 'luxon';
 export interface When {
   readonly expression: string;
   readonly zone: string;
+  /** Selects the safe rule for clock changes. */
+  readonly isSafe?: boolean;
 }
 
 interface Field {
@@ -78,15 +80,27 @@ interface Line {
 const lines = new Map<string, Line>();
 const tables = new Map<string, (minute: number) => number>();
 
-function lineOf({ expression, zone }: When): Line {
-  const id = `${zone} ${expression}`;
+/** The local minutes that the clock reaches for the first time: all of a gap at its end, and none in a second pass. */
+function newLocalMinutes(minute: number, offset: (minute: number) => number): number[] {
+  const local = minute + offset(minute);
+  const setBack = offset(minute - 120) - offset(minute);
+  if (setBack > 0 && offset(minute - setBack) > offset(minute)) return [];
+  const skipped = Math.max(0, offset(minute) - offset(minute - 1));
+  return Array.from({ length: skipped + 1 }, (_, index) => local - index);
+}
+
+function lineOf({ expression, zone, isSafe = false }: When): Line {
+  const id = `${zone} ${expression} ${isSafe}`;
   const old = lines.get(id);
   if (old !== undefined) return old;
   const fields = readFields(expression);
   const offset = tables.get(zone) ?? offsetTable(zone);
   tables.set(zone, offset);
+  const runsOnce = isSafe && /^\d\S* \d/.test(expression);
+  const localMinutes = (minute: number): number[] =>
+    runsOnce ? newLocalMinutes(minute, offset) : [minute + offset(minute)];
   const line: Line = {
-    fires: (minute) => matches(fields, new Date((minute + offset(minute)) * 60_000)),
+    fires: (minute) => localMinutes(minute).some((local) => matches(fields, new Date(local * 60_000))),
     known: new Map(),
   };
   lines.set(id, line);

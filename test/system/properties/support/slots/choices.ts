@@ -3,25 +3,33 @@
 import fc from 'fast-check';
 import { type Clock, localTime, referenceOf, type Sketch, secondsAt, type Times } from './sketch.ts';
 
-/** Two hours around each change of the clocks in Berlin, and forty days around the end of a month. */
-const CLOCKS: readonly Clock[] = [
+/** Each starts an hour before a clock change. */
+const NIGHTS: readonly Clock[] = [
   { start: '2027-03-28T00:00:00Z', stepSeconds: 60, zone: 'Europe/Berlin' },
   { start: '2027-10-31T00:00:00Z', stepSeconds: 60, zone: 'Europe/Berlin' },
-  { start: '2027-03-15T00:00:00Z', stepSeconds: 8 * 3600, zone: 'Etc/UTC' },
+  { start: '2027-03-14T06:00:00Z', stepSeconds: 60, zone: 'America/New_York' },
+  { start: '2027-11-07T05:00:00Z', stepSeconds: 60, zone: 'America/New_York' },
+  { start: '2027-09-05T03:00:00Z', stepSeconds: 60, zone: 'America/Santiago' },
+  { start: '2027-04-04T02:00:00Z', stepSeconds: 60, zone: 'America/Santiago' },
+  { start: '2027-10-02T14:30:00Z', stepSeconds: 60, zone: 'Australia/Lord_Howe' },
+  { start: '2027-04-03T14:00:00Z', stepSeconds: 60, zone: 'Australia/Lord_Howe' },
 ];
+/** Forty days around the end of a month. */
+const WEEKS: Clock = { start: '2027-03-15T00:00:00Z', stepSeconds: 8 * 3600, zone: 'Etc/UTC' };
 
 export function choicesOf(seed: number) {
   const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 2000 });
   const below = (limit: number): number => numbers.pop() % limit;
   const pick = <T>(...items: T[]): T => items[below(items.length)];
   const percent = (share: number): boolean => below(100) < share;
-  const clock = pick(...CLOCKS);
+  const clock = percent(30) ? WEEKS : pick(...NIGHTS);
   const hasDays = clock.stepSeconds > 60;
   const localAt = (step: number): string => localTime(clock, secondsAt(clock, step));
 
   function times(type: Sketch['type']): Times {
     if (!hasDays) {
-      const hours = pick(undefined, undefined, [1, 2], [2, 3]);
+      const first = Number(localAt(0).slice(11, 13));
+      const hours = pick(undefined, [0, 1], [1, 2], [0, 1, 2])?.map((later) => (first + later) % 24);
       return { form: 'minutes', period: pick(10, 20, 30), offset: pick(0, 0, 5), hours };
     }
     const hour = pick(0, 8, 16);
@@ -47,7 +55,12 @@ export function choicesOf(seed: number) {
     const ttlSeconds = type === 'plan' ? undefined : pick(undefined, undefined, 0, 2 * clock.stepSeconds);
     const common = { name, type, times: times(type), historyLimit: pick(0, 0, 1, 3), ttlSeconds, group: '' };
     if (type === 'native') return common;
-    const managed = { ...common, group: pick('', 'db'), ...(percent(40) && exclusions(below(60))) };
+    const managed = {
+      ...common,
+      isClean: percent(20),
+      group: pick('', 'db'),
+      ...(percent(40) && exclusions(below(60))),
+    };
     if (type === 'plan') return managed;
     const deadlineSeconds = pick(undefined, undefined, 3 * clock.stepSeconds, 15 * clock.stepSeconds);
     const after = earlier.length > 0 && percent(60) ? referenceOf(pick(...earlier)) : undefined;

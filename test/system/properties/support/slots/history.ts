@@ -12,7 +12,18 @@ import {
   slotsWithoutRun,
   type TrueRun,
 } from './invariants.ts';
-import { isExcluded, isSlot, manifestOf, referenceOf, type Sketch, secondsAt, utcText } from './sketch.ts';
+import {
+  isExcluded,
+  isSecondPass,
+  isSlot,
+  localTime,
+  manifestOf,
+  matchesLocalTime,
+  referenceOf,
+  type Sketch,
+  secondsAt,
+  utcText,
+} from './sketch.ts';
 
 /** Disturbances happen only in the first part. In the rest, ticks catch up and record. */
 const BUSY_STEPS = 80;
@@ -127,6 +138,10 @@ export class History {
     this.breaches.push(...breachesOfStart(this.ledger, start));
     if (this.ledger.sketches.get(name).after && text) this.events.push('follower starts');
     if (this.actor === 'tick' && this.now - start.slot > 90) this.events.push('late start');
+    const { clock, sketches } = this.ledger;
+    if (text && !matchesLocalTime(sketches.get(name), localTime(clock, start.slot)))
+      this.events.push('skipped time starts');
+    if (text && isSecondPass(clock, start.slot)) this.events.push('second pass starts');
     this.track(object, { ...start, exists: () => this.cluster.exists(object) });
   }
 
@@ -141,7 +156,12 @@ export class History {
     for (const sketch of sketches.values()) {
       const wasExcluded = isExcluded(clock, sketch, this.now - clock.stepSeconds);
       if (wasExcluded && !isExcluded(clock, sketch, this.now)) this.hasNews = true;
-      if (!isSlot(clock, sketch, this.now)) continue;
+      if (!isSlot(clock, sketch, this.now)) {
+        // A tick must get the chance to start it by mistake.
+        if (isSlot(clock, { ...sketch, isClean: true }, this.now))
+          this.note('second pass is no slot', sketch.name);
+        continue;
+      }
       this.hasNews = true;
       passed.get(sketch.name)?.push(this.now);
       if (sketch.type !== 'native') continue;
@@ -219,9 +239,11 @@ export class History {
   private async disturb(): Promise<unknown> {
     const { pick, below, times, exclusions } = this.choose;
     const sketch = pick(...this.managed);
-    switch (pick('move', 'exclude', 'pause', 'resume', 'outage', 'backfill', 'backfill', 'run')) {
+    switch (pick('move', 'rule', 'exclude', 'pause', 'resume', 'outage', 'backfill', 'backfill', 'run')) {
       case 'move':
         return this.edit('move', sketch, { times: times(sketch.type) });
+      case 'rule':
+        return this.edit('rule', sketch, { isClean: !sketch.isClean });
       case 'exclude':
         return this.edit('exclude', sketch, exclusions(this.step - 10));
       case 'pause':

@@ -1,4 +1,4 @@
-/** The six invariants. They see only the manifests, the runs that were started, and the printed run history. */
+/** The seven invariants. They see only the manifests, the runs that were started, and the printed run history. */
 
 import { type Clock, isExcluded, isSlot, matches, type Sketch, utcText } from './sketch.ts';
 
@@ -97,12 +97,21 @@ function inventsSlot(ledger: Ledger, start: Start): boolean {
   return !ledger.passed.get(start.name).some((slot) => slot > last);
 }
 
+/**
+ * 7. Each run is for a time that was a slot when it passed, or that is one now. So the second pass of a repeated time
+ * gets no run under the safe rule, even if the schedule has only just changed to that rule.
+ */
+function startsWithoutSlot({ clock, sketches, passed }: Ledger, { name, slot }: Start): boolean {
+  return slot !== undefined && !passed.get(name).includes(slot) && !isSlot(clock, sketches.get(name), slot);
+}
+
 const START_RULES = {
   '1, a slot runs twice': repeatsSlot,
   '2, a late run starts in an exclusion': startsInExclusion,
   '3, members of a group overlap': overlapsInGroup,
   '4, a follower overtakes its predecessor': overtakesPredecessor,
   '5, a late run starts without an owed slot': inventsSlot,
+  '7, a run is for no slot': startsWithoutSlot,
 };
 
 /** Checks a run that Minutehand is about to start. */

@@ -25,6 +25,8 @@ export interface Sketch {
   readonly freeze?: readonly [string, string] | undefined;
   readonly holiday?: string | undefined;
   readonly paused?: boolean;
+  /** It has the annotation `dst: clean`. */
+  readonly isClean?: boolean;
   readonly group: string;
   readonly deadlineSeconds?: number | undefined;
   readonly historyLimit: number;
@@ -76,9 +78,22 @@ function businessDaysOf(month: string, holiday: string | undefined): string[] {
   return texts.filter((date) => date.startsWith(month) && date !== holiday);
 }
 
-/** Whether the expression matches, regardless of exclusions. */
-export function matches(clock: Clock, { times, holiday }: Sketch, seconds: number): boolean {
-  const [date, hourText, minuteText] = localTime(clock, seconds).split(/[T:]/);
+/** Whether the wall clock has shown this time before. */
+export function isSecondPass(clock: Clock, seconds: number): boolean {
+  return [1800, 3600].some((shift) => localTime(clock, seconds - shift) === localTime(clock, seconds));
+}
+
+/** The local times whose slots fall on this instant. The safe rule adds those of a gap, and drops a second pass. */
+function localTimesAt(clock: Clock, { type, times, isClean }: Sketch, seconds: number): string[] {
+  const time = localTime(clock, seconds);
+  if (type === 'native' || isClean || (times.form === 'minutes' && times.hours === undefined)) return [time];
+  if (isSecondPass(clock, seconds)) return [];
+  const [before, now] = [localTime(clock, seconds - 60), time].map((one) => Date.parse(`${one}Z`) / 1000);
+  return Array.from({ length: (now - before) / 60 }, (_, index) => utcText(now - index * 60).slice(0, 16));
+}
+
+export function matchesLocalTime({ times, holiday }: Sketch, time: string): boolean {
+  const [date, hourText, minuteText] = time.split(/[T:]/);
   const [hour, minute] = [Number(hourText), Number(minuteText)];
   if (times.form === 'minutes')
     return minute % times.period === times.offset && (times.hours?.includes(hour) ?? true);
@@ -90,13 +105,23 @@ export function matches(clock: Clock, { times, holiday }: Sketch, seconds: numbe
   return days >= 0 && days % times.days === 0;
 }
 
-export function isExcluded(clock: Clock, { freeze, holiday }: Sketch, seconds: number): boolean {
-  const time = localTime(clock, seconds);
+/** Whether the expression matches, regardless of exclusions. */
+export function matches(clock: Clock, sketch: Sketch, seconds: number): boolean {
+  return localTimesAt(clock, sketch, seconds).some((time) => matchesLocalTime(sketch, time));
+}
+
+function excludesLocalTime({ freeze, holiday }: Sketch, time: string): boolean {
   return time.slice(0, 10) === holiday || (freeze !== undefined && time >= freeze[0] && time < freeze[1]);
 }
 
+export function isExcluded(clock: Clock, sketch: Sketch, seconds: number): boolean {
+  return excludesLocalTime(sketch, localTime(clock, seconds));
+}
+
 export function isSlot(clock: Clock, sketch: Sketch, seconds: number): boolean {
-  return matches(clock, sketch, seconds) && !isExcluded(clock, sketch, seconds);
+  const isWanted = (time: string): boolean =>
+    matchesLocalTime(sketch, time) && !excludesLocalTime(sketch, time);
+  return localTimesAt(clock, sketch, seconds).some(isWanted) && !isExcluded(clock, sketch, seconds);
 }
 
 function expressionOf(times: Times): string {
@@ -116,12 +141,21 @@ export function referenceOf({ type, name }: Sketch): string {
   return `${type === 'plan' ? 'plan' : 'cronjob'}/${name}`;
 }
 
-function annotationsOf({ type, times, freeze, holiday, paused, after }: Sketch): Record<string, string> {
+function annotationsOf({
+  type,
+  times,
+  freeze,
+  holiday,
+  paused,
+  isClean,
+  after,
+}: Sketch): Record<string, string> {
   const except = [freeze?.join('..'), holiday].filter(Boolean).join('\n');
   return {
     ...(type !== 'native' && { cron: expressionOf(times) }),
     ...(except && { except }),
     ...(paused && { suspend: 'true' }),
+    ...(isClean && { dst: 'clean' }),
     ...(after && { after }),
   };
 }
@@ -148,5 +182,6 @@ export function manifestOf(clock: Clock, sketch: Sketch): KubeObject {
     spec: isPlan ? {} : cronJobSpec,
     annotations: annotationsOf(sketch),
   };
-  return memberObjects([member], 'shop', clock.start.slice(0, 10))[0];
+  const [object] = memberObjects([member]);
+  return { ...object, metadata: { ...object.metadata, creationTimestamp: clock.start } };
 }
