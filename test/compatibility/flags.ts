@@ -45,6 +45,7 @@ const FILES: Files = {
   'invalid.yaml': cronJob('dump', 'never'),
   'typo.yaml': cronJob('dump', '0 * * * *', 'suspended: true'),
   'frozen.yaml': cronJob('dump').replace('labels:', 'annotations: {minutehand.dev/except: "* 3 * * *"}, $&'),
+  'succeeded.yaml': `${cronJob('dump')}status: {lastScheduleTime: "2026-11-29T01:00:00Z", lastSuccessfulTime: "2026-11-29T01:05:00Z"}`,
   'berlin.yaml': cronJob('dump', '30 2 * * *', 'timeZone: Europe/Berlin'),
   'deny.yaml': `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
@@ -344,6 +345,7 @@ const USES: Readonly<Record<string, readonly [values: string, input?: string, ar
   'delete --yes': ['', CLUSTER, `backup/sessions-29971680 -n shop --source BUCKET ${SITE_NOW}`],
   'restore --yes': ['', CLUSTER, `plan/orders ${SITE_NOW}`],
   'backfill --despite-exclusion': ['', '-f frozen.yaml'],
+  'backfill --repeat': ['', '-f succeeded.yaml'],
   'run --env': ['DAY=monday'],
   'run --arg': ['monday'],
   'run --container': ['a other', '-f in', 'cj/dump --env DAY=monday'],

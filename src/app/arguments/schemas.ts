@@ -209,7 +209,7 @@ export const SIGNATURES = {
   ],
   backfill: [
     named,
-    { ...run, from: date, to: date, waitSeconds: number, despiteExclusion: boolean },
+    { ...run, from: date, to: date, waitSeconds: number, despiteExclusion: boolean, repeat: boolean },
     { from: date },
   ],
   suspend: [named, write],

@@ -23,7 +23,9 @@ import { assertCovered } from './covered.ts';
 import { assertNoConflictingOrder } from './order-conflicts.ts';
 import { blockedByRunsError, startableEntry } from './run.ts';
 
-export type Range = Required<Pick<BackfillInput, 'from' | 'to' | 'maxCreates' | 'maxCreatesPerLane'>> &
+export type Range = Required<
+  Pick<BackfillInput, 'from' | 'to' | 'maxCreates' | 'maxCreatesPerLane' | 'succeededRuns'>
+> &
   Overrides;
 
 export interface BackfillOutcome {

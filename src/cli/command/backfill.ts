@@ -9,7 +9,11 @@ import { followUp } from '#cli/output/follow-up.ts';
 import { presentResult } from '#cli/output/present.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import { backfillSlotsText, repeatFailuresText } from '#health/render/status/backfill-slots-text.ts';
+import {
+  backfillSlotsText,
+  repeatFailuresText,
+  repeatSuccessesText,
+} from '#health/render/status/backfill-slots-text.ts';
 import { backfillText } from '#render/manual/backfill-text.ts';
 import { applyReportText, SERVER_DRY_RUN_FOOTER } from '#render/plan/apply-text.ts';
 import { planText } from '#render/plan/plan-text.ts';
@@ -27,6 +31,7 @@ const FLAGS = {
     ...budgetFlags['max-creates'],
     brief: 'Maximum runs to create, oldest slots first (default: 10, or no limit with --wait)',
   },
+  repeat: switchFlag('Also run the slots that have succeeded, if their runs are gone'),
   'despite-exclusion': switchFlag('Start runs although an exclusion covers the current time'),
   'despite-running': switchFlag(
     'Ignore concurrencyPolicy, the concurrency group, exclusions and minutehand.dev/after, and start all slots at once',
@@ -42,8 +47,8 @@ type Flags = Omit<FlagValues<typeof FLAGS>, 'from' | 'to'>;
 export const command = defineCommand({
   brief: 'Create runs for missed slots',
   description: `Creates a run for each slot in the range that has none, oldest first. Runs get the usual names
-of their slots, so an existing run is never duplicated. A run that was deleted by a history limit or TTL
-counts as missing; the command warns if that run succeeded. If runs are left, continue with the command that is printed.
+of their slots, so an existing run is never duplicated. A slot whose run is gone is left out if the run
+history or the status shows its success. If runs are left, continue with the command that is printed.
 
 Slots follow the current cron expression, regardless of the schedule's creation time, deadline or past
 suspensions. The schedule's status is not changed.
@@ -62,7 +67,7 @@ With -f, runs are written to the state directory (default: ./.minutehand).`,
       'backfill cj/dump --from 2026-11-01T00:00:00Z --to 2026-11-01T06:00:00Z --max-creates 3',
   },
   exitCodes: {
-    0: 'every slot in the range has its runs',
+    0: 'every slot in the range has its runs, or has succeeded',
     1: 'nothing was created: the schedule was not found, or another controller manages it',
     3: 'a run, a due member of the group or an exclusion blocks the schedule, slots remain for another backfill, some runs could not be created, or with --wait a run did not succeed in time',
   },
@@ -73,6 +78,7 @@ With -f, runs are written to the state directory (default: ./.minutehand).`,
     const options = {
       from: new Date(from * 1000),
       to: toDate(to),
+      repeat: flags.repeat,
       despiteRunning: flags['despite-running'],
       despiteExclusion: flags['despite-exclusion'],
       waitSeconds: flags.wait,
@@ -97,7 +103,10 @@ function resultText(
   const dryRun = flags['dry-run'] === 'server';
   const slots = backfillSlotsText(slotDetails, zone, style);
   const summary =
-    slots + backfillText(planned, range, awaited) + repeatFailuresText(slotDetails, flags.context);
+    slots +
+    backfillText(planned, range, awaited) +
+    repeatSuccessesText(slotDetails, flags.repeat === true) +
+    repeatFailuresText(slotDetails, flags.context);
   const applied = report
     ? applyReportText(report, { ...style, dryRun })
     : 'This was a dry run: nothing was written.\n';
@@ -109,6 +118,7 @@ function continuationText(flags: Flags, name: string, { key, rest }: AppliedBack
   if (rest === undefined) return '';
   const words = ['backfill', name, '--from', formatInstant(rest.from), '--to', formatInstant(rest.to)];
   if (flags['max-creates'] !== undefined) words.push('--max-creates', String(flags['max-creates']));
+  if (flags.repeat) words.push('--repeat');
   if (flags['despite-exclusion']) words.push('--despite-exclusion');
   if (flags['despite-running']) words.push('--despite-running');
   if (flags.wait !== undefined) words.push('--wait', formatDuration(flags.wait));

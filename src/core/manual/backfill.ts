@@ -33,6 +33,8 @@ export interface BackfillInput {
   readonly maxCreates: number;
   readonly maxCreatesPerLane?: number | undefined;
   readonly despiteRunning: boolean;
+  /** How many runs of a slot are recorded as successful, even if they are gone. 0 lets the slot run again. */
+  readonly succeededRuns: (slot: Instant) => number;
 }
 
 /** The limits that can cut a backfill short. */
@@ -45,7 +47,7 @@ export interface Backfill {
   readonly slots: number;
   /** Those slots, oldest first. */
   readonly times: readonly Instant[];
-  /** Slots whose runs all exist, or that have no targets. */
+  /** Slots whose runs all exist or have succeeded, or that have no targets. */
   readonly settled: number;
   /** Missing runs left for another backfill. */
   readonly left: number;
@@ -125,7 +127,11 @@ function markAsBackfill(create: CreateChange, { kind }: Entry): CreateChange {
 }
 
 /** Finds each slot's missing runs in the same way as a tick. */
-function missingOf({ entry, observed }: BackfillInput, timing: Timing, slots: readonly Instant[]) {
+function missingOf(
+  { entry, observed, succeededRuns }: BackfillInput,
+  timing: Timing,
+  slots: readonly Instant[],
+) {
   const { kind, schedule, runs } = entry;
   const index = indexRuns(objectsOf(observed, kind.run), kind.runKeys);
   const creates: CreateChange[] = [];
@@ -134,8 +140,13 @@ function missingOf({ entry, observed }: BackfillInput, timing: Timing, slots: re
   let settled = 0;
   for (const slot of slots) {
     const census = classifySlotRuns({ kind, schedule, runs, index }, schedule.planRuns(slot, timing), slot);
-    creates.push(...census.missing.map((planned) => markAsBackfill(createOf(kind, planned, slot), entry)));
     existing.push(...census.existing);
+    // More runs have succeeded than remain, so the missing ones were deleted.
+    if (succeededRuns(slot) > census.existing.length) {
+      settled += 1;
+      continue;
+    }
+    creates.push(...census.missing.map((planned) => markAsBackfill(createOf(kind, planned, slot), entry)));
     if (census.missing.length + census.unmet.length === 0) settled += 1;
     for (const one of census.unmet) unmet.add(unmetTargetText(one));
   }

@@ -10,7 +10,7 @@ import { keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { ScheduleHistory, SlotOutcome } from '#health/history/records.ts';
+import type { ScheduleHistory, SlotOutcome, SlotRecord } from '#health/history/records.ts';
 
 export interface BackfillSlot {
   readonly slot: Instant;
@@ -49,14 +49,24 @@ function hasSucceededByStatus({ schedule, runs }: Entry, slot: Instant): boolean
   return !runs.some(({ phase, finishedAt }) => phase === 'succeeded' && finishedAt === recordedSuccess);
 }
 
-function knownFromRecords(entry: Entry, history: ScheduleHistory | undefined, slot: Instant): Known {
+function recordOf(history: ScheduleHistory | undefined, slot: Instant): SlotRecord | undefined {
   // A kind that can be backfilled has one series of records. A record covers the slots from `slot` to `last`.
   const records = history?.series[0]?.records ?? [];
-  const record = records.findLast((one) => !one.isManual && one.slot <= slot && slot <= one.last);
+  return records.findLast((one) => !one.isManual && one.slot <= slot && slot <= one.last);
+}
+
+function knownFromRecords(entry: Entry, history: ScheduleHistory | undefined, slot: Instant): Known {
+  const record = recordOf(history, slot);
   // The run is gone, so a record of it as running is out of date.
   if (record !== undefined && record.outcome !== 'running' && record.outcome !== 'unknown')
     return { outcome: record.outcome, cause: record.cause, runs: [] };
   return { outcome: hasSucceededByStatus(entry, slot) ? 'succeeded' : 'unknown', runs: [] };
+}
+
+/** The number of runs with which the slot has succeeded, according to the run history or the status. */
+export function succeededRunsOf(entry: Entry, history: ScheduleHistory | undefined, slot: Instant): number {
+  if (knownFromRecords(entry, history, slot).outcome !== 'succeeded') return 0;
+  return recordOf(history, slot)?.width ?? 1;
 }
 
 export function backfillSlots(

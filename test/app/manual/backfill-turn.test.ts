@@ -69,23 +69,65 @@ describe('the slots that a backfill lists', () => {
   }
 
   test('have their outcomes from the runs and the history', async () => {
-    const { stdout } = await (await afterThreeSlots()).backfill(0, 3, '--max-creates', '2', '-o', 'json');
+    const { stdout } = await (await afterThreeSlots()).backfill(0, 3, '--max-creates', '1', '-o', 'json');
     expect(JSON.parse(stdout).slotDetails).toEqual([
       { slot: at(0), outcome: 'unknown', runs: [], action: 'create' },
-      { slot: at(1), outcome: 'succeeded', runs: [], action: 'create' },
+      { slot: at(1), outcome: 'succeeded', runs: [], action: 'none' },
       { slot: at(2), outcome: 'missed', cause: expect.any(String), runs: [], action: 'left' },
       { slot: at(3), outcome: 'failed', runs: [`rollup-${(START + 3 * HOUR) / 60}`], action: 'none' },
     ]);
   });
 
-  test('come with a warning about a success, and with the command that repeats a failure', async () => {
-    const { stdout, stderr } = await (await afterThreeSlots()).backfill(1, 3, '--dry-run=client');
-    expect(stderr).toContain(`the slot ${at(1)} has already succeeded, and will run again`);
+  test('come with the ways to repeat a success and a failure', async () => {
+    const { stdout } = await (await afterThreeSlots()).backfill(1, 3, '--dry-run=client');
+    expect(stdout).toContain('Left out: 1 successful slot. To run such a slot again, add --repeat.');
     expect(stdout).toMatch(/Mon 2026-06-08 03:00 UTC +none +failed: Job rollup-/);
     expect(stdout).toContain(`kubectl delete job rollup-${(START + 3 * HOUR) / 60} -n shop\n`);
   });
 
-  test('come without a warning if only a missed slot runs', async () => {
+  test.each([
+    [[], [2]],
+    [['--despite-running'], [2]],
+    [['--repeat'], [1, 2]],
+  ])('with %j get runs for the hours %j', async (flags, hours) => {
+    const cluster = await afterThreeSlots();
+    const before = cluster.runs.length;
+    expect((await cluster.backfill(1, 2, ...flags)).code).toBe(0);
+    expect(cluster.runs.slice(before).map(({ slot }) => (slot - START) / HOUR)).toEqual(hours);
+  });
+
+  test('get no run with --wait if they have succeeded', async () => {
+    const cluster = await afterThreeSlots();
+    const before = cluster.runs.length;
+    const { code } = await cluster.backfill(1, 1, '--wait', '5s');
+    expect([code, cluster.runs.length]).toEqual([0, before]);
+  });
+
+  test('get no second run after the run of an earlier backfill is gone', async () => {
+    const cluster = await afterThreeSlots();
+    await cluster.backfill(2, 2);
+    await cluster.ticksAt([3 * HOUR + 2 * MINUTE, 3 * HOUR + 3 * MINUTE].map((one) => START + one));
+    const { stdout } = await cluster.backfill(2, 2, '-o', 'json');
+    expect(JSON.parse(stdout).slotDetails).toEqual([
+      { slot: at(2), outcome: 'succeeded', runs: [], action: 'none' },
+    ]);
+  });
+
+  test('keep --repeat in the command that continues', async () => {
+    const { stdout } = await (await afterThreeSlots()).backfill(0, 1, '--repeat', '--max-creates', '1');
+    expect(stdout).toMatch(/To continue: .* --repeat/);
+  });
+
+  test('come with a warning if the run history cannot be read', async () => {
+    const cluster = await afterThreeSlots();
+    const annotations = { 'minutehand.dev/history': 'damaged' };
+    for (const page of cluster.pages())
+      cluster.store.edit(keyOf(page), (old) => ({ ...old, metadata: { ...old.metadata, annotations } }));
+    const { stderr } = await cluster.backfill(1, 2, '--dry-run=client');
+    expect(stderr).toContain('slots that have succeeded may run again');
+  });
+
+  test('come without advice if only a missed slot runs', async () => {
     const { stdout, stderr } = await (await afterThreeSlots()).backfill(2, 2);
     expect(stdout + stderr).not.toMatch(/succeeded|repeat/);
   });
@@ -97,6 +139,9 @@ describe('the slots that a backfill lists', () => {
     cluster.store.edit(keyOf(rollup), (old) => ({ ...old, status }));
     cluster.advanceTo(START + 12.5 * HOUR);
     const { stdout } = await cluster.backfill(11, 12, '--dry-run=client', '-o', 'json');
-    expect(JSON.parse(stdout).slotDetails.map(({ outcome }) => outcome)).toEqual(['unknown', 'succeeded']);
+    expect(JSON.parse(stdout).slotDetails).toMatchObject([
+      { outcome: 'unknown', action: 'create' },
+      { outcome: 'succeeded', action: 'none' },
+    ]);
   });
 });

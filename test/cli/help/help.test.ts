@@ -191,6 +191,7 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
   ],
   backfill: [
     '--despite-exclusion',
+    '--repeat',
     '--wait DURATION',
     '--from TIME',
     '--to TIME',

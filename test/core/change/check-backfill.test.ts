@@ -20,6 +20,7 @@ function planned() {
   const entry = schedule === undefined ? undefined : entries.get(keyId(schedule.key));
   if (schedule === undefined || entry === undefined) throw new Error('nothing was decided');
   const result = planBackfill({
+    succeededRuns: () => 0,
     schedule,
     entry,
     observed,

@@ -10,6 +10,7 @@ const EXPECTED_EVENTS = [
   ...['move', 'exclude', 'pause', 'resume', 'outage', 'killed tick', 'expiry', 'slot without a run'],
   ...['tick starts', 'late start', 'backfill starts', 'run starts', 'follower starts'],
   ...['rule', 'skipped time starts', 'second pass starts', 'second pass is no slot'],
+  ...['success is left out', 'repeat starts'],
 ];
 
 test(

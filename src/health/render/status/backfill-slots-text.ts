@@ -1,5 +1,6 @@
-/** Renders two parts of the output of `minutehand backfill`: the table of its slots, and the advice for failed ones. */
+/** Renders the table of the slots of `minutehand backfill`, and the advice on how to repeat one. */
 
+import { plural } from '#core/text/plural.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import type { Zone } from '#core/time/zone.ts';
 import type { BackfillSlot } from '#health/past/backfill-slots.ts';
@@ -32,6 +33,18 @@ export function backfillSlotsText(
     .map((one) => [shortMomentText(one.slot, zone), one.action, escapeText(knownText(one))]);
   const more = slots.length > MAX_ROWS ? [`... and ${slots.length - MAX_ROWS} more; -o json lists all`] : [];
   return `${[...table(COLUMNS, rows, style), ...more].join('\n')}\n\n`;
+}
+
+/** Says how to repeat the successful slots that the backfill leaves out. */
+export function repeatSuccessesText(slots: readonly BackfillSlot[], isRepeating: boolean): string {
+  const leftOut = slots.filter(({ outcome, action }) => outcome === 'succeeded' && action === 'none');
+  // With `--repeat`, only a run that still exists keeps its slot from running.
+  const count = isRepeating ? leftOut.length : leftOut.filter(({ runs }) => runs.length === 0).length;
+  if (count === 0) return '';
+  const advice = isRepeating
+    ? 'To repeat a slot, delete its run first'
+    : 'To run such a slot again, add --repeat';
+  return `Left out: ${plural(count, 'successful slot')}. ${advice}.\n`;
 }
 
 /**

@@ -223,17 +223,11 @@ export class History {
   private async backfill(sketch: Sketch): Promise<void> {
     const first = this.step - this.choose.below(50);
     const [from, to] = [first, first + 20].map((step) => utcText(secondsAt(this.ledger.clock, step)));
-    this.note('backfill', `${sketch.name} ${from} ${to}`);
-    await this.command('backfill', [
-      'backfill',
-      referenceOf(sketch),
-      '-n',
-      'shop',
-      '--from',
-      from,
-      '--to',
-      to,
-    ]);
+    const actor = this.choose.percent(25) ? 'repeat' : 'backfill';
+    this.note(actor, `${sketch.name} ${from} ${to}`);
+    const argv = ['backfill', referenceOf(sketch), '-n', 'shop', '--from', from, '--to', to];
+    const { stdout } = await this.command(actor, actor === 'repeat' ? [...argv, '--repeat'] : argv);
+    if (stdout.includes('add --repeat')) this.events.push('success is left out');
   }
 
   private async disturb(): Promise<unknown> {

@@ -4,7 +4,7 @@ import { type Clock, isExcluded, isSlot, matches, type Sketch, utcText } from '.
 
 const GRACE_SECONDS = 90;
 
-export type Actor = 'tick' | 'backfill' | 'run' | 'kubernetes';
+export type Actor = 'tick' | 'backfill' | 'repeat' | 'run' | 'kubernetes';
 
 export interface Start {
   readonly name: string;
@@ -48,10 +48,19 @@ function isLate({ slot, at }: Start): boolean {
   return slot !== undefined && at - slot > GRACE_SECONDS;
 }
 
-/** 1. A tick never starts a slot that has had a run. A backfill never starts one whose run still exists. */
+/** Whether a complete tick has seen the success of the run. */
+function isKnownSuccess({ ended, seenAt = 0 }: TrueRun): boolean {
+  return ended?.hasSucceeded === true && seenAt > ended.at;
+}
+
+/**
+ * 1. A tick never starts a slot that has had a run. A backfill never starts one whose run still exists, nor, without
+ * `--repeat`, one whose last run is a known success.
+ */
 function repeatsSlot(ledger: Ledger, { name, slot, actor }: Start): boolean {
   const earlier = runsOf(ledger, name).filter((run) => slot !== undefined && run.slot === slot);
-  return actor === 'tick' ? earlier.length > 0 : earlier.some((run) => run.exists());
+  if (actor === 'tick' || earlier.length === 0) return earlier.length > 0;
+  return earlier.some((run) => run.exists()) || (actor === 'backfill' && isKnownSuccess(earlier.at(-1)));
 }
 
 /** 2. No tick or backfill starts a run during an exclusion, if its slot is older than the grace period. */
