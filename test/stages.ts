@@ -20,7 +20,7 @@ const NOT_FAST = files('{cluster,system/browser,system/pull-request}/**/*').unio
 
 /** These take seconds each, because they sweep over inputs, render output or run many commands. */
 const SWEEPS = files(
-  'backups/data-loss/{renamed-histories,wiped-year}',
+  'backups/data-loss/{queue-years,renamed-histories,wiped-year}',
   'backups/driver/{loss-alerts,waiting-commands,job/pod-surroundings,job/sqlite-mount,job/work-volume}',
   'core/mask/mask',
   'health/render/**/*',
@@ -55,7 +55,7 @@ export const ONLY_LONG = files(
   'system/strategies/layouts/layouts.slow',
   'cluster/backups/{every-engine,hosted,lost-backups,major-upgrade,round-trip}',
   'cluster/chart-life/{crd-owners,upgrades}',
-  'cluster/disaster/{guides,second-store}',
+  'cluster/disaster/{emptied,guides,second-store}',
   'cluster/{bad-day/*,soak/*,built-in-controller,faults}',
   'compatibility/{backups,recordings}.slow',
   '{backups/driver/year,explain/simulation/oracle,review/merge/observed,tools/build/install}.slow',

@@ -28,6 +28,7 @@ import { snapshotsSection } from './snapshots.section.ts';
 import { startUpSection } from './start-up.section.ts';
 import { storedProgramSection } from './stored-program.section.ts';
 import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
+import { talliesSection } from './tallies.section.ts';
 import { validateSection } from './validate.section.ts';
 
 /*
@@ -88,6 +89,7 @@ const SECTIONS: readonly Section[] = [
   postgresRestoreSection(size, rounds, baseline),
   postgresPodsSection(size),
   mariadbSection(size, rounds, baseline),
+  talliesSection(rounds, baseline),
   scaleSection(baseline),
   healthSection({ schedules: Math.ceil(10_000 * size), rounds, baseline }),
 ];

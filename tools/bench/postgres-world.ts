@@ -63,7 +63,7 @@ export interface Sample {
 }
 
 /** The CPU milliseconds of a process's children that have ended. */
-function childrenCpu(pid: string): number {
+export function childrenCpu(pid: string): number {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
   return (Number(fields[13]) + Number(fields[14])) * 10;
 }

@@ -1,5 +1,6 @@
 import { backupsOfPlan } from '#backups/api/plan-backups.ts';
 import { lossReports } from '#backups/data-loss/data-loss-findings.ts';
+import { nextFloors } from '#backups/driver/backup/next-floors.ts';
 import { expiredBackups, judgeBackups } from '#backups/retention/verdict.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
@@ -85,7 +86,14 @@ export class Series {
         artifact: { uri: `s3://vault/${file}.dump`, ...(size && { sizeBytes: size }) },
       },
     });
+    if (contents?.tallies) this.#storeFloors(this.backups.at(-1));
     return this;
+  }
+
+  /** A Backup has the same name, Plan and application as its BackupJob. */
+  #storeFloors(backup) {
+    const floors = nextFloors(backup, this.input.referents, this.now);
+    if (floors) backup.metadata.annotations['minutehand.dev/floors'] = JSON.stringify(floors);
   }
 
   /** @param second the Backup of another cluster for the same slot */
