@@ -7,7 +7,9 @@ import {
   findPostgres,
   PASSWORD,
   type Postgres,
+  pgUpgrade,
   type ServerOptions,
+  shutDown,
   startPostgres,
 } from '#test/system/strategies/postgres-server.ts';
 import { stateOf } from '#test/system/strategies/postgres-state.ts';
@@ -34,7 +36,6 @@ let services: Awaited<ReturnType<typeof startServices>>;
 let site: Site;
 
 const newest = async () => (await site.points()).sort(compareRestorePoints)[0];
-const shutDown = (server: Postgres) => server.run('pg_ctl', ['-D', 'volume/data', 'stop']);
 const connection = ({ env: { PGHOST, PGPORT } }: Postgres, PGUSER: string) => ({
   PGHOST,
   PGPORT,
@@ -56,18 +57,7 @@ async function start(version: number, options?: ServerOptions) {
 
 async function upgrade(old: Postgres) {
   const next = await start(NEW);
-  for (const server of [old, next]) await shutDown(server);
-  const oldPrograms = old.env.PATH.replace(/:.*/, '');
-  await next.run('pg_upgrade', [
-    '--no-sync',
-    '-b',
-    oldPrograms,
-    '-d',
-    `${old.root}/volume/data`,
-    '-D',
-    'volume/data',
-  ]);
-  await next.run('pg_ctl', ['-D', 'volume/data', '-l', 'log', 'start']);
+  await pgUpgrade(old, next);
   return next;
 }
 

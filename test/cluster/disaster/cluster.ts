@@ -33,7 +33,7 @@ export function nightOf(time: string): number {
   return Math.floor((Date.parse(time) / 1000 - FIRST_SLOT) / DAY) + 1;
 }
 
-function plan(
+export function plan(
   name: string,
   backupClassName: string,
   parameters = {},
@@ -74,7 +74,7 @@ orders.spec.applicationRef.name = 'orders-pg';
 export const RENAMED = [databaseWorkload('orders-pg', 'POSTGRES_PASSWORD', 'orders-login'), orders];
 
 /** Starts an API server with the chart and the nightly Plans. Ticks reach each night with `--now`. */
-export async function startCluster(bucket: string, secrets, plans = PLANS, claims = {}) {
+export async function startCluster(bucket: string, secrets, plans = PLANS, claims = {}, images = {}) {
   const server = await startApiServer(SERVER_OPTIONS);
   onTestFinished(() => server.stop());
   const { kubectl, items, install, installedAccount } = guideCommands(() => server);
@@ -125,7 +125,7 @@ export async function startCluster(bucket: string, secrets, plans = PLANS, claim
       const { code, stdout, stderr } = await minutehand(`reconcile --full --config ${config}`, account);
       expect(code, stdout + stderr).toBe(0);
       const isIdle = (await list(JOB)).every(({ status }) => status.conditions);
-      const failed = await runJobs(server, 'shop', secrets, formatInstant(now + 20), claims);
+      const failed = await runJobs(server, 'shop', secrets, formatInstant(now + 20), claims, images);
       if (failures) failures.push(...failed);
       else expect(failed).toEqual([]);
       now += 60;

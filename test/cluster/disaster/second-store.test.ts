@@ -130,7 +130,7 @@ async function define() {
     const expected = await rows();
     for (const plan of ['db', 'db-offsite']) {
       await services.sql('DELETE FROM items', 'orders');
-      await shop.complete(`restore plan/${plan} -n shop --yes --wait 1h`);
+      await shop.complete(`restore plan/${plan} -n shop --yes --without-undo --wait 1h`);
       expect(await rows()).toBe(expected);
       const to = await temporaryFolder({});
       await shop.complete(`download plan/${plan} -n shop --to ${to}`);

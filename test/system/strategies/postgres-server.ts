@@ -172,3 +172,13 @@ export async function startPostgres(
     },
   };
 }
+
+export const shutDown = (server: Postgres) => server.run('pg_ctl', ['-D', 'volume/data', 'stop']);
+
+/** Moves the data into an empty server of a later version. Only `shutDown` can then stop that server. */
+export async function pgUpgrade(old: Postgres, next: Postgres): Promise<void> {
+  for (const server of [old, next]) await shutDown(server);
+  const from = ['-b', old.env.PATH.replace(/:.*/, ''), '-d', `${old.root}/volume/data`];
+  await next.run('pg_upgrade', ['--no-sync', ...from, '-D', 'volume/data']);
+  await next.run('pg_ctl', ['-D', 'volume/data', '-l', 'log', 'start']);
+}
