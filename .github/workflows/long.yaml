@@ -44,7 +44,7 @@ jobs:
         include:
           - { class: mysql, check: "hash mysql mysqld mysqldump awk dd fold gzip sed" }
           - { class: valkey, check: "hash valkey-cli valkey-server awk sed" }
-          - { class: mongodb, check: "hash mongod mongodump mongorestore" }
+          - { class: mongodb, check: "hash mongod mongodump mongorestore perl" }
           - {
               class: pgvector,
               check: "hash initdb pg_dump awk; ls /usr/share/postgresql/*/extension/vector.control",

@@ -415,7 +415,7 @@ function scriptText(name: string): string {
 }
 
 export function allScripts(): Record<string, string> {
-  const names = globSync('*/*.{sh,awk}', { cwd: SCRIPTS }).sort();
+  const names = globSync('*/*.{sh,awk,pl}', { cwd: SCRIPTS }).sort();
   return Object.fromEntries(names.map((name) => [name, scriptText(name)]));
 }
 

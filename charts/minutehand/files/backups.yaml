@@ -1925,7 +1925,10 @@ strategies:
       - mongodb/count.sh
       - mongodb/definitions.sh
       - mongodb/dump.sh
+      - mongodb/export.sh
       - mongodb/load.sh
+      - mongodb/oplog.pl
+      - mongodb/oplog.sh
       - mongodb/renames.sh
       - mongodb/restore.sh
       - mongodb/test.sh
@@ -2428,7 +2431,10 @@ strategies:
       - mongodb/count.sh
       - mongodb/definitions.sh
       - mongodb/dump.sh
+      - mongodb/export.sh
       - mongodb/load.sh
+      - mongodb/oplog.pl
+      - mongodb/oplog.sh
       - mongodb/renames.sh
       - mongodb/restore.sh
       - mongodb/test.sh

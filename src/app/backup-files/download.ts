@@ -101,7 +101,7 @@ async function fetchDump(
     sizeBytes,
     uri,
     decrypted: wasEncrypted,
-    load: loadAdvice(target, head, parameters),
+    load: loadAdvice(target, head, parameters, backup.contents),
   };
 }
 

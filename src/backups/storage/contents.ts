@@ -19,6 +19,8 @@ export const Contents = z.object({
   /** The checks that the backup had to skip. */
   unchecked: Texts,
   lagSeconds: z.optional(z.number()),
+  /** The dump of a MongoDB replica set has the oplog, whose replay gives one moment. */
+  oplog: z.optional(z.boolean()),
   /** `zstd` for a PostgreSQL dump that does not have pg_dump's default, gzip. */
   compression: z.optional(z.string()),
   /** Identifies the data directory of a PostgreSQL or MariaDB server. */

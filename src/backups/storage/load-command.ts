@@ -1,5 +1,6 @@
 import { shellQuote } from '#core/text/shell-quote.ts';
 import { artifactDirectory, artifactFile } from './artifact-uri.ts';
+import type { Contents } from './contents.ts';
 import { formatOf, type Parameters, shippedFormat } from './formats.ts';
 
 /** How to load a downloaded dump with the database's own programs. */
@@ -48,13 +49,19 @@ function mysqlDump(path: string, client: string): LoadAdvice {
   };
 }
 
-function mongodbArchive(path: string): LoadAdvice {
-  const options =
-    "--gzip --drop --bypassDocumentValidation --nsExclude='admin.system.*' --nsExclude='admin.pbm*' --nsExclude='config.*'";
+function mongodbArchive(path: string, { oplog }: Contents = {}): LoadAdvice {
+  const load = `mongorestore --uri="\${MONGODB_URI:?}" --archive=${shellQuote(path)} --gzip`;
+  // A replay allows no exclusions, so `--drop` would also replace the server's users.
+  if (oplog)
+    return {
+      description:
+        'To load it with its users into an empty server, and replay the writes during the dump, set MONGODB_URI, without a database',
+      command: `${load} --bypassDocumentValidation --oplogReplay`,
+    };
   return {
     description:
       'To drop its collections on a server and load them again, set MONGODB_URI, without a database',
-    command: `mongorestore --uri="\${MONGODB_URI:?}" --archive=${shellQuote(path)} ${options}`,
+    command: `${load} --drop --bypassDocumentValidation --nsExclude='admin.system.*' --nsExclude='admin.pbm*' --nsExclude='config.*'`,
   };
 }
 
@@ -70,10 +77,15 @@ function redisSnapshot(path: string, server: string): LoadAdvice {
  * @param path absolute
  * @param head the dump's first bytes
  */
-export function loadAdvice(path: string, head: string, parameters: Parameters): LoadAdvice {
+export function loadAdvice(
+  path: string,
+  head: string,
+  parameters: Parameters,
+  contents?: Contents,
+): LoadAdvice {
   const format = shippedFormat(parameters, 'dump');
   if (format === 'mariadb' || format === 'mysql') return mysqlDump(path, format);
-  if (format === 'mongodb') return mongodbArchive(path);
+  if (format === 'mongodb') return mongodbArchive(path, contents);
   if (head.startsWith('SQLite format 3'))
     return {
       description: 'The file is the database. To open it, use SQLite',

@@ -1,4 +1,5 @@
 /** Starts real MongoDB servers. The packages have no shell, so commands go over the wire protocol. */
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { homedir } from 'node:os';
@@ -12,12 +13,23 @@ export const PREFIX = join(
   'minutehand/tools/mongodb',
 );
 
-const int32 = (value) => Buffer.from(Int32Array.of(value).buffer).toString('latin1');
+/** Copies the programs, because a pod's user may be unable to enter their directory. Returns the image's PATH. */
+export async function imagePath(directory: string): Promise<string> {
+  const copy = join(directory, 'image');
+  await execa('cp', ['-alT', PREFIX, copy]).catch(() => execa('cp', ['-aT', PREFIX, copy]));
+  return `${copy}/bin:/usr/bin:/bin`;
+}
 
-/** Encodes ASCII strings, integers, booleans, lists and objects. */
+const int32 = (value) => Buffer.from(Int32Array.of(value).buffer).toString('latin1');
+const int64 = (value) => Buffer.from(BigInt64Array.of(value).buffer).toString('latin1');
+
+/** Encodes ASCII strings, integers, booleans, dates, lists and objects. A Buffer is a UUID. */
 function bson(document: object): string {
   const field = ([key, value]) => {
     if (typeof value === 'number') return `\x10${key}\0${int32(value)}`;
+    if (typeof value === 'bigint') return `\x12${key}\0${int64(value)}`;
+    if (value instanceof Date) return `\x09${key}\0${int64(BigInt(value.getTime()))}`;
+    if (Buffer.isBuffer(value)) return `\x05${key}\0${int32(16)}\x04${value.toString('latin1')}`;
     if (typeof value === 'boolean') return `\x08${key}\0${value ? '\x01' : '\0'}`;
     if (typeof value === 'string') return `\x02${key}\0${int32(value.length + 1)}${value}\0`;
     return `${Array.isArray(value) ? '\x04' : '\x03'}${key}\0${bson(value)}`;
@@ -48,12 +60,34 @@ export async function startMongodb({ directory, start }, ...flags: string[]) {
   const command = (document: object, database?: string) => send(port, document, database);
   await until('MongoDB starts', () => command({ ping: 1 }).catch(() => undefined));
   const login: string[] = [];
-  const tool = (name: string, database: string, input = '') =>
-    execa(`${PREFIX}/bin/${name}`, [`--host=${host}`, ...login, '-d', database, '-c', 'items'], { input });
+  const tool = (name: string, database: string, input = '', collection = 'items', ...more: string[]) =>
+    execa(`${PREFIX}/bin/${name}`, [`--host=${host}`, ...login, '-d', database, '-c', collection, ...more], {
+      input,
+    });
   return {
     port,
     host,
     command,
+    tool,
+    /** Runs the commands, each with its database, in one transaction. */
+    async transaction(...steps: [object, string][]) {
+      const session = { lsid: { id: randomBytes(16) }, txnNumber: 1n, autocommit: false };
+      for (const [index, [step, database]] of steps.entries())
+        await command({ ...step, ...session, ...(index === 0 && { startTransaction: true }) }, database);
+      await command({ commitTransaction: 1, ...session });
+    },
+    /** In the order of their IDs. */
+    async documents(database: string, collection: string) {
+      const { stdout } = await tool(
+        'mongoexport',
+        database,
+        '',
+        collection,
+        '--jsonArray',
+        '--sort={"_id":1}',
+      );
+      return JSON.parse(stdout || '[]');
+    },
     /** Holds each cursor after its first batch. The server needs `enableTestCommands`. */
     async pauseCursors() {
       const point = 'waitAfterPinningCursorBeforeGetMoreBatch';
@@ -73,6 +107,13 @@ export async function startMongodb({ directory, start }, ...flags: string[]) {
     async createRoot(user: string, pwd: string) {
       await command({ createUser: user, pwd, roles: ['root'] });
       login.push(`--username=${user}`, `--password=${pwd}`, '--authenticationDatabase=admin');
+    },
+    /** Adds the users of a server that needs no login. */
+    async copyUsersFrom(source: string) {
+      await execa(`${PREFIX}/bin/mongodump`, [`--host=${source}`, '--archive']).pipe(
+        `${PREFIX}/bin/mongorestore`,
+        [`--host=${host}`, ...login, '--archive'],
+      );
     },
     /** A member can acknowledge a new user before it has applied that write. */
     async awaitLoginOn(member: string) {

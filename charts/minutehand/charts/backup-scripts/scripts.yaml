@@ -232,8 +232,10 @@ mongodb/count.sh: |
   }
 mongodb/definitions.sh: |
   
+  print_prelude() { { tail -c +5 | bsondump --quiet || true; } 2>/dev/null; }
+
   print_definitions() {
-    { tail -c +5 | bsondump --quiet || true; } 2>/dev/null | sed -nE '
+    print_prelude | sed -nE '
       /"type":"(view|timeseries)"[}]$/d
       s/^[{]"db":"([^"]*)","collection":"(.*)","metadata":"(.+)","size":.*/\1.\2\t\3/
       T
@@ -241,34 +243,90 @@ mongodb/definitions.sh: |
       p'
   }
 
-  print_stored_definitions() { { gzip -d <"$1" || true; } 2>/dev/null | print_definitions; } # ARCHIVE
+  unzip_start() { { gzip -d <"$1" || true; } 2>/dev/null; } # ARCHIVE
+
+  print_stored_definitions() { unzip_start "$1" | print_definitions; } # ARCHIVE
+
+  has_oplog() { unzip_start "$1" | print_prelude | grep '^{"db":"","collection":"oplog"' >/dev/null; } # ARCHIVE
 mongodb/dump.sh: |
   . "${0%/*}/../shared/contents.sh"
   . "${0%/*}/../shared/drain.sh"
   . "${0%/*}/../shared/tally.sh"
   . "${0%/*}/../mongodb/count.sh"
   . "${0%/*}/../mongodb/tools.sh"
+  . "${0%/*}/../mongodb/export.sh"
   . "${0%/*}/../mongodb/renames.sh"
 
   [ "${DATABASES:-*}" = '*' ] || fail "A MongoDB backup holds all databases. Remove $ANNOTATION.databases."
   connect
-  run_tool mongodump --archive --gzip >archive
-
-  logged_databases 'done dumping' >names
+  dump_server
   if [ ! -s names ]; then
     mark_no_database
     fail "The server $DB_HOST has no database with an application's collections. Check that the application writes to it."
   fi
   while read -r name; do record databases "$name"; done <names
   record_tallies count_rows
-  record_renames
+  if ! $has_moment; then record_renames; fi
   drain archive
   echo 'note: A restore keeps the collections that this Backup lacks. If it fails, the target can be partly restored.' >&2
+mongodb/export.sh: |
+  . "${0%/*}/../mongodb/oplog.sh"
+
+  query_oplog() { # OPTION...
+    mkdir -p query
+    (cd query && try_tool mongoexport --db=local --collection=oplog.rs --limit=1 "$@")
+  }
+
+  await_usable_entry() {
+    local deadline=$((SECONDS + 25)) entry
+    while entry=$(query_oplog --sort='{"$natural":-1}' --fields=ts,ns,o.renameCollection); do
+      [[ $SECONDS -lt $deadline && $entry =~ \"renameCollection\"|\"admin\.system\.version\" ]] || break
+      sleep 1
+    done
+    grep -o '{"$timestamp":{[^}]*}}' <<<"$entry" || true
+  }
+
+  list_databases() { # TIMESTAMP from before the dump
+    local change any='{"$exists":true}'
+    local commands='[{"o.create":'$any'},{"o.drop":'$any'},{"o.applyOps.o.create":'$any'}]'
+    if change=$(query_oplog --fields=ts --query='{"ts":{"$gt":'"$1"'},"op":"c","$or":'"$commands}") && [ -z "$change" ]; then
+      logged_databases 'done dumping'
+    else
+      databases_after_oplog archive
+    fi
+  }
+
+  dump_with_oplog() {
+    local start cause
+    start=$(await_usable_entry)
+    if try_tool mongodump --archive --gzip --oplog >archive; then
+      if list_databases "$start" >names 2>log.oplog; then return 0; fi
+      mv log.oplog log
+    fi
+    cause=$(logged_cause)
+    [[ $cause != 'error getting oplog start'*'no documents'* ]] || return 1
+    record uncertain "The Backup holds no single moment, because the dump with the oplog failed: ${cause:0:250}." \
+      'It can lack writes that happened during the dump. Take another backup.'
+    return 1
+  }
+
+  dump_server() {
+    if [ -s replica-set ] && dump_with_oplog; then
+      has_moment=true
+      record oplog
+    else
+      has_moment=false
+      run_tool mongodump --archive --gzip >archive
+      logged_databases 'done dumping' >names
+    fi
+  }
 mongodb/load.sh: |
   . "${0%/*}/../mongodb/tools.sh"
   . "${0%/*}/../mongodb/definitions.sh"
+  . "${0%/*}/../mongodb/oplog.sh"
 
-  LOAD_OPTIONS=(--archive="$DUMP" --gzip --bypassDocumentValidation --batchSize=100
+  INSERT_OPTIONS=(--bypassDocumentValidation --batchSize=100)
+  LOAD_OPTIONS=(--archive="$DUMP" --gzip "${INSERT_OPTIONS[@]}"
     --nsExclude='admin.system.*' --nsExclude='admin.pbm*' --nsExclude='config.*')
 
   create_collection() { # DATABASE.COLLECTION DEFINITION
@@ -317,7 +375,7 @@ mongodb/load.sh: |
       }' >&2
   }
 
-  load_archive() { # DATABASE, or * for all
+  load_without_oplog() { # DATABASE, or * for all
     local database=$1 status=0
     try_tool mongorestore "${LOAD_OPTIONS[@]}" --drop --nsInclude="$database.*" || status=$?
     list_skipped >skipped
@@ -328,6 +386,261 @@ mongodb/load.sh: |
     fi
     warn_of_skipped <skipped
   }
+
+  replay() { # DATABASE, or * for all
+    try_tool mongorestore --archive=<(read_oplog select "$DUMP" "$1" 2>log.oplog) "${INSERT_OPTIONS[@]}" --drop --oplogReplay
+  }
+
+  explain_failed_replay() {
+    local cause
+    cause=$(logged_cause)
+    cause=${cause%%: \{*}
+    case $cause in
+      *'applyOps: (Unauthorized)'*)
+        echo 'the login may not replay it. Give it the roles readWriteAnyDatabase and dbAdminAnyDatabase, and restore again'
+        ;;
+      *'connection('* | *'server selection'* | *'(NotWritablePrimary)'* | \
+        *'(PrimarySteppedDown)'* | *'(Interrupted'* | *'(Shutdown'*)
+        fail_with_log mongorestore
+        ;;
+      *oplog* | *E11000*) printf %.250s "$cause" ;;
+      *) grep -m 1 . log.oplog || fail_with_log mongorestore ;;
+    esac
+  }
+
+  load_archive() { # DATABASE, or * for all
+    local database=$1 reason=
+    if has_oplog "$DUMP"; then
+      if replay "$database"; then
+        list_skipped | sed -n '/\.system\.js$/p' | warn_of_skipped
+        return
+      fi
+      reason=$(explain_failed_replay)
+    fi
+    load_without_oplog "$database"
+    if [ -n "$reason" ]; then
+      echo 'warning: The dump was loaded without its oplog, so it can have only a part of the writes during the backup.' \
+        "The replay failed: $reason." >&2
+    fi
+  }
+mongodb/oplog.pl: |
+  use strict;
+
+  my ($command, $archive, $internal, $database) = @ARGV;
+  $SIG{PIPE} = 'DEFAULT';
+  my $TERMINATOR = "\xff" x 4;
+  my $MOST_DELETIONS = 2_000_000;
+
+
+  my %BEYOND_LENGTH = (2 => 4, 3 => 0, 4 => 0, 5 => 5, 12 => 16, 13 => 4, 14 => 4, 15 => 0);
+  my %SIZE = (1 => 8, 6 => 0, 7 => 12, 8 => 1, 9 => 8, 10 => 0, 16 => 4, 17 => 8, 18 => 8, 19 => 16, 127 => 0, 255 => 0);
+  my $REGULAR_EXPRESSION = 11;
+
+  sub fields {
+    my ($bytes) = @_;
+    my ($at, @fields) = (4);
+    while (my $type = ord substr $bytes, $at, 1) {
+      my $start = index($bytes, "\0", $at) + 1;
+      my $size = $SIZE{$type};
+      $size = unpack('V', substr $bytes, $start, 4) + $BEYOND_LENGTH{$type} if exists $BEYOND_LENGTH{$type};
+      $size = index($bytes, "\0", index($bytes, "\0", $start) + 1) + 1 - $start if $type == $REGULAR_EXPRESSION;
+      die "The archive has a damaged document\n" unless $start && defined $size;
+      push @fields, substr($bytes, $at + 1, $start - $at - 2), chr($type) . substr $bytes, $start, $size;
+      $at = $start + $size;
+    }
+    return @fields;
+  }
+
+  sub document {
+    my $bytes = '';
+    while (my ($name, $value) = splice @_, 0, 2) { $bytes .= substr($value, 0, 1) . "$name\0" . substr $value, 1 }
+    return pack('V', length($bytes) + 5) . "$bytes\0";
+  }
+
+  sub members { fields(substr $_[0], 1) }
+  sub text { ord $_[0] == 2 ? substr $_[0], 5, -1 : '' }
+  sub string { "\x02" . pack 'V/a*', "$_[0]\0" }
+
+
+  my $input;
+
+  sub take {
+    my ($size) = @_;
+    read($input, my $bytes, $size) == $size or die "The archive ends early\n";
+    return $bytes;
+  }
+
+  sub next_document {
+    my $length = take(4);
+    return $length eq $TERMINATOR ? undef : $length . take(unpack('V', $length) - 4);
+  }
+
+  sub open_archive {
+    open $input, '-|', 'gzip', '-dc', '--', $archive or die "Cannot run gzip: $!\n";
+    return take(4) . next_document();
+  }
+
+  sub close_archive { close $input or die "gzip cannot read the archive\n" }
+
+  sub name_of { "$_[0]." . $_[1] =~ s/^system\.buckets\.//r }
+
+  sub name_in {
+    my %fields = fields(@_);
+    return name_of(text($fields{db}), text($fields{collection}));
+  }
+
+
+  sub command_entry {
+    my ($db, $verb, $collection, @options) = @_;
+    my $object = document($verb => string($collection), @options);
+    return document(op => string('c'), ns => string("$db.\$cmd"), o => "\x03$object");
+  }
+
+  sub operations {
+    my %entry = @_;
+    my ($db, $collection) = split /\./, text($entry{ns}), 2;
+    my %operation = (kind => text($entry{op}), db => $db, collection => $collection, entry => \%entry);
+    if ($operation{kind} eq 'c') {
+      my ($verb, $target, %options) = members($entry{o});
+      die "The oplog has a transaction of a sharded cluster\n" if $options{prepare} || $verb eq 'commitTransaction';
+      die "The oplog has a renamed collection\n" if $verb eq 'renameCollection';
+      if ($verb eq 'applyOps') {
+        my @items = members($target);
+        return map { operations(members($items[2 * $_ + 1])) } 0 .. @items / 2 - 1;
+      }
+      @operation{qw(kind collection)} = ($verb, text($target));
+    } elsif ($operation{kind} =~ /^[iud]$/) {
+      my %key = members($entry{o2} // $entry{o});
+      $operation{id} = $key{_id};
+      $operation{view} = text($key{_id}) if $collection eq 'system.views';
+    } else {
+      return;
+    }
+    $operation{name} = $operation{view} // name_of($db, $operation{collection});
+    return \%operation;
+  }
+
+  sub oplog_reader {
+    my ($entries, $number) = (0, 0);
+    return sub {
+      return unless $entries++;
+      my @operations = operations(fields(@_));
+      $_->{number} = ++$number for @operations;
+      return @operations;
+    };
+  }
+
+
+  my %created;
+  my (%deleted, %has_updates);
+
+  sub is_selected { $_[0] !~ /$internal|^[^.]*\.system\.views$/ && ($database eq '*' || index($_[0], "$database.") == 0) }
+
+  sub note {
+    my ($kind, $db, $name, $view, $id, $number) = @{ $_[0] }{qw(kind db name view id number)};
+    if ($kind eq 'dropDatabase') {
+      delete @created{ grep { index($_, "$db.") == 0 } keys %created };
+    } elsif (!is_selected($name)) {
+      return;
+    } elsif ($kind eq 'create' || $view && $kind eq 'i' && !exists $created{$name}) {
+      $created{$name} = $number;
+    } elsif ($kind eq 'drop' || $view && $kind eq 'd') {
+      delete $created{$name};
+    } elsif ($kind eq 'u') {
+      $has_updates{$name} = 1;
+    } elsif ($kind eq 'd' && $has_updates{$name} && $command eq 'select') {
+      $deleted{"$name\0$id"} = $number;
+      die "The oplog deletes more than $MOST_DELETIONS documents\n" if keys %deleted > $MOST_DELETIONS;
+    }
+  }
+
+  sub survey {
+    my $read = oplog_reader();
+    open_archive();
+    while (my $definition = next_document()) {
+      my $name = name_in($definition);
+      $created{$name} = 0 if $name ne '.oplog' && is_selected($name);
+    }
+    until (eof $input) {
+      my $is_oplog = name_in(next_document()) eq '.oplog';
+      while (my $document = next_document()) {
+        if ($is_oplog) { note($_) for $read->($document) }
+      }
+    }
+    close_archive();
+  }
+
+
+  sub entries_for {
+    my ($kind, $db, $collection, $name, $view, $id, $number, $entry) =
+      @{ $_[0] }{qw(kind db collection name view id number entry)};
+    return unless exists $created{$name} && $number >= $created{$name};
+    return if $kind eq 'u' && $number < ($deleted{"$name\0$id"} // 0);
+    if ($view) {
+      return if $kind eq 'd';
+      my %options = members($entry->{o});
+      delete $options{_id};
+      my $own = substr $view, length "$db.";
+      return command_entry($db, drop => $own), command_entry($db, create => $own, %options);
+    }
+    my @before = $kind eq 'create' && $collection ne 'system.js' ? command_entry($db, drop => $collection) : ();
+    return @before, document(map { $_ => $entry->{$_} } qw(op ns o), $kind eq 'u' ? 'o2' : ());
+  }
+
+  my @CRC_TABLE = map {
+    my $crc = $_;
+    $crc = $crc >> 1 ^ ($crc & 1 ? 0xC96C5795D7870F42 : 0) for 1 .. 8;
+    $crc;
+  } 0 .. 255;
+
+  sub extend_crc {
+    my ($crc, $bytes) = (~$_[0], $_[1]);
+    $crc = $CRC_TABLE[($crc ^ vec $bytes, $_, 8) & 255] ^ $crc >> 8 for 0 .. length($bytes) - 1;
+    return ~$crc;
+  }
+
+  sub is_kept { $_[0] eq '.oplog' || exists $created{ $_[0] } }
+
+  sub print_selection {
+    my ($read, $crc) = (oplog_reader(), 0);
+    print open_archive();
+    while (my $definition = next_document()) { print $definition if is_kept(name_in($definition)) }
+    print $TERMINATOR;
+    until (eof $input) {
+      my $header = next_document();
+      my $name = name_in($header);
+      if ($name eq '.oplog') {
+        print document(%{ { fields($header), CRC => "\x12" . pack 'Q<', $crc } });
+        while (my $entry = next_document()) {
+          my $bytes = join '', map { entries_for($_) } $read->($entry);
+          $crc = extend_crc($crc, $bytes);
+          print $bytes;
+        }
+        print $TERMINATOR;
+      } elsif (is_kept($name)) {
+        print $header;
+        while (my $document = next_document()) { print $document }
+        print $TERMINATOR;
+      } else {
+        1 while next_document();
+      }
+    }
+    close_archive();
+  }
+
+  survey();
+  if ($command eq 'select') {
+    print_selection();
+  } else {
+    print s/\..*//sr, "\n" for keys %created;
+  }
+mongodb/oplog.sh: |
+  
+  read_oplog() { # databases|select ARCHIVE DATABASE, or * for all
+    LC_ALL=C perl "${0%/*}/../mongodb/oplog.pl" "$1" "$2" "$INTERNAL" "$3"
+  }
+
+  databases_after_oplog() { read_oplog databases "$1" '*' | sort -u; } # ARCHIVE
 mongodb/renames.sh: |
   . "${0%/*}/../mongodb/definitions.sh"
 
@@ -367,6 +680,7 @@ mongodb/restore.sh: |
     local stored
     run_tool mongorestore --archive="$DUMP" --gzip --dryRun --verbose
     stored=$(logged_databases 'archive prelude')
+    if has_oplog "$DUMP" && databases_after_oplog "$DUMP" >names 2>/dev/null; then stored=$(cat names); fi
     choose_destination "$stored" "${DB_NAME:-}" "${USUAL_DB_NAME:-}"
     [ -z "$new_name" ] || reject_destination "$stored" "$new_name"
   }
@@ -411,12 +725,17 @@ mongodb/tools.sh: |
     "$1" --uri="$uri" "${login[@]}" "${@:2}" <<<"${DB_PASSWORD:-}" 2>log
   }
 
-  fail_with_log() { # PROGRAM
+  logged_cause() {
     local cause
     cause=$(grep -m 1 'Failed: ' log || tail -n 1 log)
     cause=${cause#*$'\t'}
     cause=${cause#Failed: }
-    cause=${cause%.}
+    printf %s "${cause%.}"
+  }
+
+  fail_with_log() { # PROGRAM
+    local cause
+    cause=$(logged_cause)
     case $cause in
       *AuthenticationFailed* | *Unauthorized*)
         fail "$1 was denied: ${cause:0:230}." \
@@ -442,7 +761,9 @@ mongodb/tools.sh: |
     fi
   }
 
-  without_internal() { sed -E '/^(admin\.system\.|admin\.pbm|config\.|local\.)/d'; }
+  INTERNAL='^(admin\.system\.|admin\.pbm|config\.|local\.)'
+
+  without_internal() { sed -E "/$INTERNAL/d"; }
 
   logged_databases() { # WORDS
     sed -nE "s/^[^\t]*\t$1 [\`\"]?([^.]+\.)/\1/p" log | without_internal | cut -d . -f 1 | sort -u
@@ -7198,6 +7519,7 @@ shared/contents.awk: |
   seen[$0]++ { next }
   $1 == "lagSeconds" { if ($2 ~ /^[0-9]+$/ && $2 + 0 >= lag + 0) lag = sprintf("%d", $2); next }
   $1 == "identity" { if ($2 ~ /^-?[0-9]+$/) identity = quoted(substr($2, 1, 20)); next }
+  $1 == "oplog" { oplog = 1; next }
   $1 == "compression" { compression = quoted($2); next }
   { items[$1, ++count[$1]] = quoted(substr($0, length($1) + 2)) }
   END {
@@ -7210,6 +7532,7 @@ shared/contents.awk: |
     names[++kinds] = "tallies"
     for (k = 1; k <= kinds; k++) if (list[names[k]] != "") json = json "," quoted(names[k]) ":[" list[names[k]] "]"
     if (lag != "") json = json ",\"lagSeconds\":" lag
+    if (oplog) json = json ",\"oplog\":true"
     if (compression != "") json = json ",\"compression\":" compression
     if (identity != "") json = json ",\"identity\":" identity
     print "{" substr(json, 2) "}"

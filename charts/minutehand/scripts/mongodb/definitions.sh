@@ -4,11 +4,13 @@
 # Reads: an uncompressed archive on standard input
 # Leaves: nothing
 
+# The definitions are BSON documents after a magic number. bsondump fails at the marker that follows them.
+print_prelude() { { tail -c +5 | bsondump --quiet || true; } 2>/dev/null; }
+
 # Prints a line for each collection that is no view or time series: DATABASE.COLLECTION, a tab, and its options, indexes
 # and UUID as JSON. Both fields are escaped for printf's %b.
 print_definitions() {
-  # The definitions are BSON documents after a magic number. bsondump fails at the marker that follows them.
-  { tail -c +5 | bsondump --quiet || true; } 2>/dev/null | sed -nE '
+  print_prelude | sed -nE '
     /"type":"(view|timeseries)"[}]$/d
     s/^[{]"db":"([^"]*)","collection":"(.*)","metadata":"(.+)","size":.*/\1.\2\t\3/
     T
@@ -17,4 +19,8 @@ print_definitions() {
 }
 
 # gzip fails when its reader stops early.
-print_stored_definitions() { { gzip -d <"$1" || true; } 2>/dev/null | print_definitions; } # ARCHIVE
+unzip_start() { { gzip -d <"$1" || true; } 2>/dev/null; } # ARCHIVE
+
+print_stored_definitions() { unzip_start "$1" | print_definitions; } # ARCHIVE
+
+has_oplog() { unzip_start "$1" | print_prelude | grep '^{"db":"","collection":"oplog"' >/dev/null; } # ARCHIVE

@@ -8,19 +8,18 @@
 . "${0%/*}/../shared/tally.sh"
 . "${0%/*}/../mongodb/count.sh"
 . "${0%/*}/../mongodb/tools.sh"
+. "${0%/*}/../mongodb/export.sh"
 . "${0%/*}/../mongodb/renames.sh"
 
 [ "${DATABASES:-*}" = '*' ] || fail "A MongoDB backup holds all databases. Remove $ANNOTATION.databases."
 connect
-run_tool mongodump --archive --gzip >archive
-
-logged_databases 'done dumping' >names
+dump_server
 if [ ! -s names ]; then
   mark_no_database
   fail "The server $DB_HOST has no database with an application's collections. Check that the application writes to it."
 fi
 while read -r name; do record databases "$name"; done <names
 record_tallies count_rows
-record_renames
+if ! $has_moment; then record_renames; fi
 drain archive
 echo 'note: A restore keeps the collections that this Backup lacks. If it fails, the target can be partly restored.' >&2

@@ -2,13 +2,16 @@
 # Loads an archive into a server, for a restore or a test.
 #
 # Reads: DUMP, and the connection of tools.sh
-# Leaves: the collections with all their indexes, and a warning about skipped documents
+# Leaves: the collections with all their indexes, and a warning about skipped documents or a failed replay
 . "${0%/*}/../mongodb/tools.sh"
 . "${0%/*}/../mongodb/definitions.sh"
+. "${0%/*}/../mongodb/oplog.sh"
 
-# The target keeps its users, so that its Secret stays valid. A collection can hold documents that are older than its
-# validator. The default batch of 1,000 documents needs too much memory if they are large.
-LOAD_OPTIONS=(--archive="$DUMP" --gzip --bypassDocumentValidation --batchSize=100
+# A collection can hold documents that are older than its validator. The default batch of 1,000 documents needs too much
+# memory if they are large.
+INSERT_OPTIONS=(--bypassDocumentValidation --batchSize=100)
+# The target keeps its users, so that its Secret stays valid.
+LOAD_OPTIONS=(--archive="$DUMP" --gzip "${INSERT_OPTIONS[@]}"
   --nsExclude='admin.system.*' --nsExclude='admin.pbm*' --nsExclude='config.*')
 
 # Replaces a collection with an empty one that has its indexes.
@@ -20,7 +23,7 @@ create_collection() { # DATABASE.COLLECTION DEFINITION
   run_tool mongorestore --drop --db="${name%%.*}" --collection="${name#*.}" --dir=empty/collection.bson
 }
 
-# A dump is no snapshot, so it can hold a unique value twice. An index cannot be built over both documents, but an
+# A dump without its oplog is no snapshot, so it can hold a unique value twice. An index cannot be built over both documents, but an
 # index that exists makes mongorestore skip the second one.
 load_with_unique_indexes_first() { # DATABASE, or * for all
   local database=$1 name definition patterns=()
@@ -64,7 +67,7 @@ warn_of_skipped() {
 }
 
 # mongorestore skips a document with a duplicate key, and ends at any other error. It builds the indexes last.
-load_archive() { # DATABASE, or * for all
+load_without_oplog() { # DATABASE, or * for all
   local database=$1 status=0
   try_tool mongorestore "${LOAD_OPTIONS[@]}" --drop --nsInclude="$database.*" || status=$?
   list_skipped >skipped
@@ -74,4 +77,45 @@ load_archive() { # DATABASE, or * for all
     list_skipped >>skipped
   fi
   warn_of_skipped <skipped
+}
+
+# mongorestore loads the documents, replays the oplog, and only then builds the indexes.
+replay() { # DATABASE, or * for all
+  try_tool mongorestore --archive=<(read_oplog select "$DUMP" "$1" 2>log.oplog) "${INSERT_OPTIONS[@]}" --drop --oplogReplay
+}
+
+# Prints why the replay has failed, or fails the step if a load without the oplog is no remedy.
+explain_failed_replay() {
+  local cause
+  cause=$(logged_cause)
+  # An error can quote a document.
+  cause=${cause%%: \{*}
+  case $cause in
+    *'applyOps: (Unauthorized)'*)
+      echo 'the login may not replay it. Give it the roles readWriteAnyDatabase and dbAdminAnyDatabase, and restore again'
+      ;;
+    *'connection('* | *'server selection'* | *'(NotWritablePrimary)'* | \
+      *'(PrimarySteppedDown)'* | *'(Interrupted'* | *'(Shutdown'*)
+      fail_with_log mongorestore
+      ;;
+    *oplog* | *E11000*) printf %.250s "$cause" ;;
+    *) grep -m 1 . log.oplog || fail_with_log mongorestore ;;
+  esac
+}
+
+load_archive() { # DATABASE, or * for all
+  local database=$1 reason=
+  if has_oplog "$DUMP"; then
+    if replay "$database"; then
+      # The oplog has the last state of any other document that the dump has read twice.
+      list_skipped | sed -n '/\.system\.js$/p' | warn_of_skipped
+      return
+    fi
+    reason=$(explain_failed_replay)
+  fi
+  load_without_oplog "$database"
+  if [ -n "$reason" ]; then
+    echo 'warning: The dump was loaded without its oplog, so it can have only a part of the writes during the backup.' \
+      "The replay failed: $reason." >&2
+  fi
 }

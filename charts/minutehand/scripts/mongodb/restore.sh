@@ -18,6 +18,8 @@ check_destination() {
   local stored
   run_tool mongorestore --archive="$DUMP" --gzip --dryRun --verbose
   stored=$(logged_databases 'archive prelude')
+  # If the oplog cannot be read, the restore loads the dump without it.
+  if has_oplog "$DUMP" && databases_after_oplog "$DUMP" >names 2>/dev/null; then stored=$(cat names); fi
   choose_destination "$stored" "${DB_NAME:-}" "${USUAL_DB_NAME:-}"
   [ -z "$new_name" ] || reject_destination "$stored" "$new_name"
 }

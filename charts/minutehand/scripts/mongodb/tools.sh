@@ -2,7 +2,7 @@
 # Runs MongoDB's database tools, and reads their log.
 #
 # Reads: DB_HOST, DB_PORT, DB_USER, DB_PASSWORD and DB_CA_FILE
-# Leaves: `uri` and `login` from connect, and the log of the last tool in ./log
+# Leaves: `uri`, `login` and a set's configuration in ./replica-set from connect, and the log of the last tool in ./log
 . "${0%/*}/../shared/fail.sh"
 . "${0%/*}/../shared/connection.sh"
 
@@ -15,12 +15,17 @@ try_tool() { # PROGRAM ARGUMENT...
   "$1" --uri="$uri" "${login[@]}" "${@:2}" <<<"${DB_PASSWORD:-}" 2>log
 }
 
-fail_with_log() { # PROGRAM
+logged_cause() {
   local cause
   cause=$(grep -m 1 'Failed: ' log || tail -n 1 log)
   cause=${cause#*$'\t'}
   cause=${cause#Failed: }
-  cause=${cause%.}
+  printf %s "${cause%.}"
+}
+
+fail_with_log() { # PROGRAM
+  local cause
+  cause=$(logged_cause)
   case $cause in
     *AuthenticationFailed* | *Unauthorized*)
       fail "$1 was denied: ${cause:0:230}." \
@@ -49,8 +54,11 @@ connect() {
   fi
 }
 
-# Filters lines that start with DATABASE.COLLECTION. Percona's backup agent keeps its locks and commands in admin.pbm*.
-without_internal() { sed -E '/^(admin\.system\.|admin\.pbm|config\.|local\.)/d'; }
+# Percona's backup agent keeps its locks and commands in admin.pbm*.
+INTERNAL='^(admin\.system\.|admin\.pbm|config\.|local\.)'
+
+# Filters lines that start with DATABASE.COLLECTION.
+without_internal() { sed -E "/$INTERNAL/d"; }
 
 # Prints the users' databases among the collections that follow these words in ./log. Newer tools quote the names.
 logged_databases() { # WORDS

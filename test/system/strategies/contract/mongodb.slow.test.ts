@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { recordedParameters } from '#backups/api/parameters.ts';
 import { loadAdvice } from '#backups/storage/load-command.ts';
-import { PREFIX, startMongodb } from '#test/system/strategies/mongodb.ts';
+import { imagePath, PREFIX, startMongodb } from '#test/system/strategies/mongodb.ts';
 import { describeWith, openResources, suiteResources } from '#test/system/strategies/pods.ts';
 import { fails, passes } from '#test/system/strategies/stored-dumps.ts';
 import { ChartSite, statefulSet } from './site.ts';
@@ -19,10 +19,7 @@ describeWith(
   'the class mongodb',
   async () => {
     const { directory } = await suiteResources();
-    // The pod's user may be unable to enter the directory of the originals.
-    const copy = join(await directory(), 'image');
-    await execa('cp', ['-alT', PREFIX, copy]).catch(() => execa('cp', ['-aT', PREFIX, copy]));
-    const path = `${copy}/bin:/usr/bin:/bin`;
+    const path = await imagePath(await directory());
     const start = async (...flags: string[]) => startMongodb(await openResources(onTestFinished), ...flags);
     const open = async (port: string, application, login = {}, values = {}) => {
       const secrets = { db: { host: 'localhost', port }, login };
