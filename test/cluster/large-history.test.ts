@@ -78,7 +78,7 @@ describeOnServer('a history above the size limit', () => {
   test.each([
     ['explain', 'plan/app-2'],
     ['get', 'backups --plan app-2'],
-    ['run', `restorejob --dry-run=server --despite-running --backup app-2-${SLOT / 60 - 240}`],
+    ['restore', `backup/app-2-${SLOT / 60 - 240} --dry-run=server --despite-running`],
   ])('%s %s lists backup objects only in its namespace', async (command, words) => {
     const { kubeconfig } = await sharedServer();
     const { document, requests } = await run(command, kubeconfig, NOW, ...words.split(' '), '-n', NAMESPACE);

@@ -93,7 +93,7 @@ async function define() {
     const { image, defaultVersion } = classes[name];
     const images = { [image.replace('{newerVersion}', defaultVersion)]: path };
     const run = async (line) => {
-      await minutehand(`run ${line} -n shop`);
+      await minutehand(`${line} -n shop`);
       await work(secrets, claims, images);
     };
     const plan = parse(withDistantSlot(PLAN).replace(/db(-postgresql)?\b/g, name));
@@ -103,7 +103,7 @@ async function define() {
     Object.assign(plan.metadata.annotations, annotations);
     await kubectl('create -f -', databaseWorkload(name, variable));
     await until('Plans are served', () => kubectl('apply -f -', plan).catch(() => undefined));
-    await run(`plan/${name}`);
+    await run(`run plan/${name}`);
     const { backups } = JSON.parse(await minutehand('get backups -n shop -o json'));
     const backup = backups.find((one) => one.plan === name);
     const restores = async () =>
@@ -158,7 +158,7 @@ async function define() {
         1,
       ]);
       await sql('DELETE FROM marker; CREATE TABLE later (id int);');
-      await run(`restorejob --backup ${backup.name}`);
+      await run(`restore backup/${backup.name} --yes --without-undo`);
       expect(await state()).toEqual(original);
       expect((await restores()).map(({ status }) => status.phase)).toEqual(['Succeeded']);
       expect(await failRestore('--parameter capacity=1k')).toEqual(failedOnce('The restore needs '));
