@@ -8,8 +8,8 @@ import { takeTurns } from './turns.ts';
 
 /** The first is counted, and the second is too large for that. */
 const DUMP_MEBIBYTES = [60, 70];
-const POSTGRES_MEBIBYTES_PER_GB = 142;
-const MARIADB_ROWS_PER_MEBIBYTE = 4000;
+const POSTGRES_MEBIBYTES_PER_GB = 106;
+const MARIADB_ROWS_PER_MEBIBYTE = 4360;
 
 /** The CPU time of a backup's whole pod. The baseline comes first, so that the ratios are to it. */
 async function measure(
