@@ -76,6 +76,11 @@ test.each([
   ['cron', 'H/0 * * * *', '`H/0` is invalid'],
   ['cron', 'CRON_TZ=Asia/Tokyo 0 3 * * *', 'own time zone'],
   ['cron', '0 3 * * 1 0 4 * * 2', 'more than one entry'],
+  ['cron', '0 3 * * FRI #2', '`FRI#2`, which is once a month, or every week with the comment "2"'],
+  ['cron', '0 4 * * *; 0 3 * * mon,5 # 2 # payroll', '`5#2`'],
+  ['cron', '0 3 * * FRI #2; 0 3 * * FRI #4', '`FRI#2`'],
+  ['cron', '0 3 * * FRI #2,FRI #4', '`FRI#2`'],
+  ['except', '* * * * SAT-SUN #1', '`SUN#1`'],
   ['except', '0 0 25 12 *', 'single minutes'],
   ['except', '@daily', 'single minutes'],
   ['except', '* H * * *', 'cannot use `H`'],
@@ -96,6 +101,20 @@ test.each([
   ]);
   expect(errors[0].what).toContain(`line 3 of minutehand.dev/${key}`);
   expect(errors[0].what).toContain(problem);
+});
+
+test.each([
+  '0 3 * * FRI # 2 reports',
+  '0 3 * * FRI # ticket #2',
+  '0 3 * * FRI #2, as agreed',
+  '0 3 * * FRI#2 #2',
+  '0 3 * * FRIL #2',
+  '0 3 * * * #2',
+  '0 3 * * FRI; #2',
+  '0 3 * * FRI\n#2',
+  '@weekly #2',
+])('the comment in %j is no error', async (cron) => {
+  expect(await findingsOf(calendarSchedule({ keys: { cron } }), 'error')).toEqual([]);
 });
 
 test.each<[string, CalendarParts, string]>([

@@ -78,7 +78,7 @@ function parseEntries<Parsed extends Timing | Exclusion>(
     });
   const parsed: Parsed[] = [];
   for (const entry of entries) {
-    const result = parse(entry.text);
+    const result = entry.problem ?? parse(entry.text);
     if ('what' in result) return locateProblem(annotation, entry, result);
     parsed.push(result);
   }

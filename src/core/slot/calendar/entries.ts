@@ -1,11 +1,14 @@
 import { placeholderIn } from '#core/object/placeholder.ts';
 import { quote, type TimingProblem } from '#core/slot/problem.ts';
+import { numberCommentProblem } from './number-comment.ts';
 
 /** One expression, date or range of an annotation. */
 export interface CalendarEntry {
   readonly text: string;
   /** The line within the annotation's value, from 1. */
   readonly line: number;
+  /** Set if its comment makes it ambiguous. */
+  readonly problem?: EntryProblem | undefined;
 }
 
 export type EntryProblem = Pick<TimingProblem, 'what' | 'why' | 'fix'>;
@@ -23,9 +26,11 @@ export function splitEntries(value: string): readonly CalendarEntry[] {
   let line = 0;
   for (const written of value.split('\n')) {
     line += 1;
-    for (const part of written.replace(COMMENT, '').split(';')) {
+    const parts = written.replace(COMMENT, '').split(';');
+    for (const [index, part] of parts.entries()) {
       const text = part.trim();
-      if (text !== '') entries.push({ text, line });
+      const problem = index === parts.length - 1 && numberCommentProblem(text, commentOf(written) ?? '');
+      if (text !== '') entries.push({ text, line, ...(problem && { problem }) });
     }
   }
   return entries;
