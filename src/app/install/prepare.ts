@@ -25,6 +25,7 @@ import { type Helm, helmError, RELEASE } from './helm.ts';
 import { type Manifest, readManifest, requiredNamespacesOf, workloadNamespacesOf } from './manifest.ts';
 import { assertNamespacesExist, dropDeletedNamespaces } from './namespaces.ts';
 import { hasWorked, type Release } from './release.ts';
+import { assertStopsNoSchedule } from './stopped-schedules.ts';
 import { type ReleaseSummary, summarize } from './summary.ts';
 import { assertImageIsChosen, firstValues, nextValues, type ValueFlags } from './values.ts';
 
@@ -192,5 +193,6 @@ export async function prepareRevision(session: InstallSession, flags: ValueFlags
   assertBucketHasNamespace(flags, next);
   assertJobsInIsPermitted(flags, after);
   await assertNamespacesExist(session, requiredNamespacesOf(manifest));
+  if (earlier) await assertStopsNoSchedule(session, earlier.version, manifest);
   return next;
 }

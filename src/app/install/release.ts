@@ -100,9 +100,12 @@ function assertIsOurs(configMap: KubeObject): void {
  * Compares the numbers of the versions, so 0.10.0 is newer than 0.9.0. Unlike in SemVer, a prerelease like 1.0.0-rc.1
  * would count as newer than 1.0.0. Minutehand has no prereleases.
  */
+export function isNewerVersion(version: string, than: string): boolean {
+  return version.localeCompare(than, 'en', { numeric: true }) > 0;
+}
+
 function assertIsNoDowngrade({ version }: Revision): void {
-  const isClusterNewer = version.localeCompare(VERSION, 'en', { numeric: true }) > 0;
-  if (!isClusterNewer) return;
+  if (!isNewerVersion(version, VERSION)) return;
   throw rejected(
     `the cluster has Minutehand ${version}, but this command is ${VERSION}; update the command, or go back with helm rollback`,
   );

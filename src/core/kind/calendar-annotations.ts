@@ -5,7 +5,7 @@ import { calendarText, hasEntries } from '#core/slot/calendar/compile-calendar.t
 import { zoneInPrefix } from '#core/slot/prefix.ts';
 import { handoverAdvice, isNativelySuspended } from './handover.ts';
 import type { Finding, OpenContext, Opened, Schedule, ScheduleKind } from './kind.ts';
-import { findNearMiss } from './near-miss.ts';
+import { stoppingKeyFindings } from './near-miss.ts';
 import { lowerBoundOf } from './next-slot-record.ts';
 import { settingsFor } from './settings-for.ts';
 import { writerOf } from './writer.ts';
@@ -88,7 +88,7 @@ function applyCalendar(kind: ScheduleKind, schedule: Schedule, { settings, now }
 
 /** A mistyped key stops a schedule, unless it takes backups: a missing backup is worse than one at the wrong time. */
 function applyNearMiss(kind: ScheduleKind, schedule: Schedule, { settings }: Context): Schedule {
-  const typo = kind.rules.hasCalendars && findNearMiss(schedule);
+  const [typo] = stoppingKeyFindings(kind, schedule);
   if (!typo) return schedule;
   const reported = withMisconfiguration(schedule, typo);
   if (kind.backups !== undefined || writerOf(kind, schedule.object, settings).state === 'observed')

@@ -6,6 +6,7 @@ import {
   PARAMETER_KEY,
 } from '#core/object/known-keys.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { ownKeyName } from '#core/object/own-key.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { alertValueFindings } from './alert-findings.ts';
 import { REPORTING_ANNOTATIONS } from './edited-at.ts';
@@ -15,16 +16,6 @@ import { intendedSchedulingKey } from './near-miss.ts';
 type Field = 'annotations' | 'labels';
 type Keyed = Pick<KubeObject, 'kind' | 'metadata'>;
 const FIELDS: readonly Field[] = ['annotations', 'labels'];
-/** A cheap filter before the edit distance: a single typo leaves one half of "minutehand" intact. */
-const RESEMBLES = /minu|hand/i;
-
-/** Whether the key's prefix is `minutehand.dev`, a subdomain or a misspelling of it. */
-function hasOurPrefix(key: string): boolean {
-  if (!RESEMBLES.test(key)) return false;
-  if (key.includes(ANNOTATION_PREFIX)) return true;
-  const [prefix = '', name] = key.split('/');
-  return name !== undefined && nearestName(prefix, ['minutehand.dev', 'minutehand'], 4) !== undefined;
-}
 
 /** Suggests a known key by edit distance, then by shared words, then by its first letters (`pin` for `pinned`). */
 function suggestName(name: string, known: readonly string[]): string | undefined {
@@ -47,12 +38,13 @@ function keyProblem(
   key: string,
   allowed: readonly string[] | undefined,
 ): Pick<Finding, 'what' | 'fix' | 'resembles'> | undefined {
-  const name = key.slice(key.indexOf('/') + 1);
+  const name = ownKeyName(key, field);
+  if (name === undefined) return undefined;
   const home = key.startsWith(ANNOTATION_PREFIX) ? homeOf(name) : undefined;
   const noun = field.slice(0, -1);
   if (home === undefined) {
     const meant =
-      intendedSchedulingKey(key, metadata[field]?.[key]) ??
+      intendedSchedulingKey(name, metadata[field]?.[key]) ??
       suggestName(name, allowed ?? [...KNOWN_ANNOTATIONS, ...KNOWN_LABELS]);
     const what = `unknown ${noun} ${key.slice(0, 120)}`;
     if (meant === undefined) return { what, fix: 'remove it, or use a prefix of your own' };
@@ -92,7 +84,7 @@ export function keyFindings(
   const findings = values.filter((one) => !reported.some(({ path }) => path[2] === one.path[2]));
   for (const field of FIELDS)
     for (const key in metadata[field]) {
-      const problem = hasOurPrefix(key) ? keyProblem(object, field, key, allowed) : undefined;
+      const problem = keyProblem(object, field, key, allowed);
       if (problem === undefined || reported.some(({ path }) => path[1] === field && path[2] === key))
         continue;
       findings.push({ code: 'UnknownKey', severity: 'warning', path: ['metadata', field, key], ...problem });

@@ -6,6 +6,7 @@ import { expect } from 'vitest';
 import { VERSION } from '#app/version.ts';
 import { jsonFacts, missingFacts, NEWEST } from '#test/compatibility/interfaces.ts';
 import { unpackProgram } from '#test/compatibility/program.ts';
+import { calendarSchedule } from '#test/support/calendars.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { type Site, testOnSite } from './site.ts';
 
@@ -48,6 +49,17 @@ testOnSite(`what install of ${NEWEST} has made upgrades with its values, and rol
   const rerun = await withTicks(site, installAsJson(site, '--yes', bundle));
   const values = await site.values();
   const parts = await site.parts();
+
+  const job = calendarSchedule({ keys: { paused: 'true' } });
+  await site.kubectl('create -f -', job);
+  const before = await site.state();
+  const stopped = await site.minutehand('install --yes --force-conflicts');
+  expect([stopped.code, stopped.output]).toEqual([
+    1,
+    expect.stringContaining('CronJob shop/report: unknown annotation minutehand.dev/paused'),
+  ]);
+  expect(await site.state()).toEqual(before);
+  await site.kubectl('delete cronjob report -n shop');
 
   const upgrade = await withTicks(site, installAsJson(site, '--yes --force-conflicts'));
   expect(upgrade).toMatchObject({

@@ -149,7 +149,6 @@ test.each<[string, CalendarParts]>([
     'a spec that never fires',
     { schedule: '0 0 31 2 *', keys: { cron: '0 3 L * *\r\n0 4 * * 7 # Sunday\r\n' } },
   ],
-  ['an unrelated unknown key', { keys: { 'cross-team': 'yes' } }],
 ])('%s is valid', async (_, parts) => {
   expect(await findingsOf(calendarSchedule(parts), 'error')).toEqual([]);
   expect(await healthOf(calendarSchedule(parts))).toMatchObject({ reason: 'NoOutcome' });
