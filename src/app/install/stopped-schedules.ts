@@ -38,7 +38,9 @@ function newMistakes(kind: ScheduleKind, schedule: Schedule): readonly Mistake[]
   const keys = refused ? stoppingKeyFindings(kind, schedule) : [];
   const comments = numberComments(schedule);
   // Those versions saw only keys with a slash.
-  const hasOldKey = keys.some((key) => String(key.path.at(-1)).includes('/') && isNearMiss(key, schedule.object));
+  const hasOldKey = keys.some(
+    (key) => String(key.path.at(-1)).includes('/') && isNearMiss(key, schedule.object),
+  );
   const isInvalid = comments.length === 0 && !compileSchedule({ timing }).ok;
   return hasOldKey || isInvalid ? [] : [...keys, ...comments];
 }
@@ -80,6 +82,7 @@ export async function assertStopsNoSchedule(
     lines.push(...sources.flatMap((source) => linesAbout(kind, source)));
   }
   if (lines.length === 0) return;
-  const summary = 'nothing was changed: the upgrade would stop these schedules; correct them, and repeat the command';
+  const summary =
+    'nothing was changed: the upgrade would stop these schedules; correct them, and repeat the command';
   throw new MinutehandError('Rejected', summary, [], lines);
 }

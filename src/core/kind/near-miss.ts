@@ -62,7 +62,10 @@ function isAfterInTemplate({ path }: Finding, { spec }: KubeObject): boolean {
 }
 
 /** The name in an `UnknownKey` finding, without its prefix. */
-function unknownName({ code, path: [, field, key] }: Finding, wanted: 'annotations' | 'labels'): string | undefined {
+function unknownName(
+  { code, path: [, field, key] }: Finding,
+  wanted: 'annotations' | 'labels',
+): string | undefined {
   return code === 'UnknownKey' && field === wanted ? ownKeyName(String(key), wanted) : undefined;
 }
 
@@ -71,7 +74,9 @@ export function isNearMiss(finding: Finding, object: KubeObject): boolean {
   const value = object.metadata.annotations?.[String(finding.path[2])];
   // A label may repeat the annotation, so that a selector finds the members of a group.
   const name = unknownName(finding, value === undefined ? 'labels' : 'annotations');
-  return name === undefined ? isAfterInTemplate(finding, object) : intendedSchedulingKey(name, value) !== undefined;
+  return name === undefined
+    ? isAfterInTemplate(finding, object)
+    : intendedSchedulingKey(name, value) !== undefined;
 }
 
 /** An unknown annotation may have been meant to prevent a start, unless it is a slip such as `alert-aftr` or `mute-until`. */
@@ -82,7 +87,10 @@ function mayAffectStart(finding: Finding): boolean {
 }
 
 /** The near misses, and for a handed-over schedule also the other unknown annotations that may affect a start. */
-export function stoppingKeyFindings(kind: ScheduleKind, { object, findings }: BaseSchedule): readonly Finding[] {
+export function stoppingKeyFindings(
+  kind: ScheduleKind,
+  { object, findings }: BaseSchedule,
+): readonly Finding[] {
   if (!kind.rules.hasCalendars) return [];
   return findings.filter(
     (finding) => isNearMiss(finding, object) || (mayAffectStart(finding) && isHandedOver(kind, object)),

@@ -30,7 +30,8 @@ export const DIAGNOSTIC_HELP = {
   InvalidMetadata: 'The metadata of an object breaks the rules of the Kubernetes API.',
   InvalidField: 'A field has an invalid value.',
   UnknownField: 'A field is unknown and has no effect.',
-  UnknownKey: 'A minutehand.dev annotation or label is unknown or misplaced. It can stop a handed-over CronJob, and stops the deletions of a Plan.',
+  UnknownKey:
+    'A minutehand.dev annotation or label is unknown or misplaced. It can stop a handed-over CronJob, and stops the deletions of a Plan.',
   InvalidSchedule: 'The schedule is invalid and never fires.',
   UnknownTimeZone: 'The time zone is unknown, so the schedule never fires.',
   UnsupportedSchedule: 'The schedule uses syntax that this kind does not support.',

@@ -208,6 +208,11 @@ function skipIfSuperseded(record: SlotRecord, { runs }: SeriesView): SlotRecord 
   return { outcome: 'skipped', slot: record.slot, last: record.slot, count: 1, cause: storedCause(cause) };
 }
 
+/** A backfill's success counts from its start, even if its slot is older than the history. Otherwise it would be repeated. */
+function recordedFrom(run: Run): number {
+  return Math.max(slotOfRun(run) ?? 0, (run.phase === 'succeeded' && startOfRun(run)) || 0);
+}
+
 /** @param since runs from before this time are not added, because their records were dropped */
 export function recordRuns(
   before: readonly SlotRecord[],
@@ -218,7 +223,7 @@ export function recordRuns(
   let records: readonly SlotRecord[] = before.map((record) => skipIfSuperseded(record, view));
   for (const [key, runs] of runsByKey(view)) {
     const known = singles.get(key);
-    const isDropped = runs.every((run) => isFinished(run) && (slotOfRun(run) ?? 0) < since);
+    const isDropped = runs.every((run) => isFinished(run) && recordedFrom(run) < since);
     if (known === undefined && (isDropped || isMerged(before, key))) continue;
     // Some of the slot's runs were deleted or not read.
     if (known && hasResult(known) && runs.length < (known.width ?? 1)) continue;

@@ -66,7 +66,9 @@ function knownFromRecords(entry: Entry, history: ScheduleHistory | undefined, sl
 /** The number of runs with which the slot has succeeded, according to the run history or the status. */
 export function succeededRunsOf(entry: Entry, history: ScheduleHistory | undefined, slot: Instant): number {
   if (knownFromRecords(entry, history, slot).outcome !== 'succeeded') return 0;
-  return recordOf(history, slot)?.width ?? 1;
+  const { count = 1, width = 1 } = recordOf(history, slot) ?? {};
+  // A record of several slots does not keep the number of their runs.
+  return count > 1 ? Number.POSITIVE_INFINITY : width;
 }
 
 export function backfillSlots(

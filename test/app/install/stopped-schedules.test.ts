@@ -51,9 +51,19 @@ test.each<[string, CalendarParts, object, boolean]>([
   ['an unknown key in a namespace that is not watched', UNKNOWN, { config: { namespaces: ['bank'] } }, false],
   ['an unknown key outside the selector', UNKNOWN, { config: { selector: 'tier=gold' } }, false],
   ['an unknown key on a Plan', { ...UNKNOWN, kind: 'Plan' }, {}, false],
-  ['a CronJob that Kubernetes runs', { keys: { scheduler: undefined, paused: 'true', cron: '0 3 * * 5 #2' } }, {}, false],
+  [
+    'a CronJob that Kubernetes runs',
+    { keys: { scheduler: undefined, paused: 'true', cron: '0 3 * * 5 #2' } },
+    {},
+    false,
+  ],
   ['a harmless slip', { keys: { 'alert-aftr': '2h' } }, {}, false],
-  ['a job that a mistyped key has already stopped', { keys: { paused: 'true', exept: '2027-12-24' } }, {}, false],
+  [
+    'a job that a mistyped key has already stopped',
+    { keys: { paused: 'true', exept: '2027-12-24' } },
+    {},
+    false,
+  ],
   ['a job that its calendar has already stopped', { keys: { paused: 'true', cron: 'never' } }, {}, false],
 ])('%s stops the upgrade or not', async (_, schedule, options, isStopped) => {
   expect((await stopped(storeOf(schedule), options)).length > 0).toBe(isStopped);

@@ -103,13 +103,14 @@ describe('the slots that a backfill lists', () => {
     expect([code, cluster.runs.length]).toEqual([0, before]);
   });
 
-  test('get no second run after the run of an earlier backfill is gone', async () => {
+  // The hour -5 is before the run history began.
+  test.each([2, -5])('get no second run after the backfilled run of the hour %i is gone', async (hour) => {
     const cluster = await afterThreeSlots();
-    await cluster.backfill(2, 2);
+    await cluster.backfill(hour, hour);
     await cluster.ticksAt([3 * HOUR + 2 * MINUTE, 3 * HOUR + 3 * MINUTE].map((one) => START + one));
-    const { stdout } = await cluster.backfill(2, 2, '-o', 'json');
+    const { stdout } = await cluster.backfill(hour, hour, '-o', 'json');
     expect(JSON.parse(stdout).slotDetails).toEqual([
-      { slot: at(2), outcome: 'succeeded', runs: [], action: 'none' },
+      { slot: at(hour), outcome: 'succeeded', runs: [], action: 'none' },
     ]);
   });
 

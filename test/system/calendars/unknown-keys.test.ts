@@ -8,7 +8,10 @@ const now = '2027-03-02T03:00:20Z';
 function scheduleWith(key: string, parts: CalendarParts = {}, field = 'annotations'): KubeObject {
   const object = calendarSchedule(parts);
   const keys = { ...object.metadata[field], [key]: 'true' };
-  return { ...object, metadata: { ...object.metadata, creationTimestamp: '2027-03-02T00:00:00Z', [field]: keys } };
+  return {
+    ...object,
+    metadata: { ...object.metadata, creationTimestamp: '2027-03-02T00:00:00Z', [field]: keys },
+  };
 }
 
 async function verdictOf(object: KubeObject, config = {}): Promise<string> {
@@ -16,7 +19,9 @@ async function verdictOf(object: KubeObject, config = {}): Promise<string> {
 }
 
 test.each([
-  ...['paused', 'follows', 'holidays', 'suspnd', 'dts', 'active', 'team'].map((name) => `minutehand.dev/${name}`),
+  ...['paused', 'follows', 'holidays', 'suspnd', 'dts', 'active', 'team'].map(
+    (name) => `minutehand.dev/${name}`,
+  ),
   // These resemble a setting for alerts.
   ...['start-after', 'not-before', 'not', 'mutex', 'max-runs'].map((name) => `minutehand.dev/${name}`),
   'minutehand.io/paused',
@@ -58,7 +63,10 @@ test.each([
 describe.each(['minutehand.dev/follows', 'minutehand.dev.after'])('%s', (key) => {
   test('is Misconfigured', async () => {
     const { json } = await runOnObjects(['status'], [scheduleWith(key)], { now });
-    expect(json.schedules[0]).toMatchObject({ reason: 'Misconfigured', message: expect.stringContaining(key) });
+    expect(json.schedules[0]).toMatchObject({
+      reason: 'Misconfigured',
+      message: expect.stringContaining(key),
+    });
   });
 
   test.each([{}, { suspend: 'true' }])('fails validate and diff beside %j', async (keys) => {
