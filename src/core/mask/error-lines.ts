@@ -1,5 +1,6 @@
 /** Reduces a container's log to the few lines that state its error. */
 
+import { plainLine } from './json-line.ts';
 import { visibleOutput, withoutArguments } from './log-text.ts';
 
 const MAX_ERRORS = 3;
@@ -13,6 +14,7 @@ const ERROR_WORD =
 /** A line with a log level below a warning, such as `INFO errors=0`. */
 const NO_ERROR =
   /^\W*(?:[\d:.,TZ/+ -]{8,}\W*)?(?:INFO|DEBUG|TRACE)\b|\blevel"?[=:] ?"?(?:info|debug|trace)\b/i;
+const WARNING = /^\W*(?:[\d:.,TZ/+ -]{8,}\W*)?WARN(?:ING)?\b|\blevel=warn/i;
 /** A stack frame or quoted source code is indented. The cause of an error can be indented too. */
 const DETAIL = /^\s+(?!\s|\[?caused?\b)/i;
 /** The parts of a stack trace that PHP, Go, Rust and Python do not indent. */
@@ -60,17 +62,23 @@ function lengthOf(lines: readonly string[]): number {
 }
 
 /**
- * Returns the last lines with an error, and the last line of all if it fits. Without an error, it returns the last lines.
+ * Returns the last lines with an error, then such warnings, and the last line of all if it fits. Without an error, it
+ * returns the last lines.
  * It masks before it cuts, because a cut can hide what marks a secret.
  */
 export function errorLines(log: string): readonly string[] {
-  const visible = visibleOutput(log).split('\n');
+  const visible = visibleOutput(log.split('\n').map(plainLine).join('\n')).split('\n');
   const all = joinContinuations(visible.filter((line) => /[\p{L}\d]/u.test(line)));
   const statements = all.filter((line) => !DETAIL.test(line) && !FRAME.test(line));
   const lines = statements.length > 0 ? statements : all;
   const errors = withoutRepeats(statements.filter(isError));
-  const chosen = (errors.length > 0 ? errors : lines).slice(-MAX_ERRORS).map(shownLine);
-  while (lengthOf(chosen) > MAX_LENGTH) chosen.shift();
+  const candidates = errors.length > 0 ? errors : lines;
+  const warnings = errors.filter((line) => WARNING.test(line));
+  // Warnings and earlier lines give way first.
+  const kept = [...warnings, ...candidates.filter((line) => !warnings.includes(line))].slice(-MAX_ERRORS);
+  while (lengthOf(kept.map(shownLine)) > MAX_LENGTH) kept.shift();
+  const isWarning = (line: string): number => Number(warnings.includes(line));
+  const chosen = kept.sort((a, b) => isWarning(a) - isWarning(b)).map(shownLine);
   const withLast = [...new Set([...chosen, ...lines.slice(-1).map(shownLine)])];
   return lengthOf(withLast) > MAX_LENGTH ? chosen : withLast;
 }

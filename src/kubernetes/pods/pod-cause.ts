@@ -1,5 +1,6 @@
 import { createdAt } from '#core/decide/stuck-run.ts';
 import { errorLines } from '#core/mask/error-lines.ts';
+import { plainLine } from '#core/mask/json-line.ts';
 import { visibleOutput, withoutArguments, withoutLists } from '#core/mask/log-text.ts';
 import type { FailedLog } from '#core/model/container-log.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -143,7 +144,7 @@ function terminationText(pod: KubeObject, message: string): string {
   if (isStrategyPod(pod)) return excerpt(lines.map(withoutLists).join('\n'));
   const summary = tickSummary(message);
   if (summary !== undefined) return excerpt(summary);
-  if (lines.length === 1) return excerpt(withoutArguments(visibleOutput(message)));
+  if (lines.length === 1) return excerpt(withoutArguments(visibleOutput(plainLine(message))));
   // A line that has lost its start may be the rest of a traced command.
   const whole = mayBeCut(message) ? lines.slice(1) : lines;
   return errorLines(whole.join('\n')).join(' ');

@@ -140,3 +140,46 @@ describe('what an earlier release stored', () => {
     expect(withoutStoredTrace(stored)).toBe(shown);
   });
 });
+
+describe('a log in JSON', () => {
+  const linesOf = (...entries: object[]) => errorLines(entries.map((one) => JSON.stringify(one)).join('\n'));
+
+  test('leads with the message and error of its error, before a warning and the last line', () => {
+    const source = { function: 'main.run', file: `/src/${'app/'.repeat(60)}main.go` };
+    const lines = linesOf(
+      { severity: 'WARNING', message: 'failed to read one record' },
+      { severity: 'ERROR', source, message: 'cannot write the archive', err: 'Error 403: no access' },
+      { severity: 'INFO', message: 'flushing traces' },
+    );
+    expect(lines).toEqual([
+      'ERROR cannot write the archive: Error 403: no access',
+      'WARNING failed to read one record',
+      'INFO flushing traces',
+    ]);
+  });
+
+  test.each([
+    ['zap', { level: 'fatal', msg: 'giving up', error: 'no rows' }, 'ERROR giving up: no rows'],
+    ['pino', { level: 50, msg: 'no rows', err: { message: 'no rows', stack: 'at a' } }, 'ERROR no rows'],
+    ['Monolog', { level: 400, level_name: 'ERROR', message: 'no rows' }, 'ERROR no rows'],
+    [
+      'Python',
+      {
+        levelname: 'ERROR',
+        message: 'sync',
+        exc_info: 'Traceback (most recent call last):\n  a\nKeyError: 1',
+      },
+      'ERROR sync: KeyError: 1',
+    ],
+    ['a program without levels', { error: 'no rows' }, 'ERROR no rows'],
+    [
+      'a program that logs a secret',
+      { level: 'error', msg: 'password="hunter2"' },
+      'ERROR password=(masked)',
+    ],
+    ['a program without messages', { failed: 3 }, '{"failed":3}'],
+  ])('of %s leads with its error, also after three warnings', (_name, entry, lead) => {
+    const warnings = ['a', 'b', 'c'].map((name) => ({ level: 'warn', msg: `failed to close ${name}` }));
+    expect(linesOf({ level: 'info', msg: 'errors so far: 0' }, entry, ...warnings)[0]).toBe(lead);
+  });
+});
