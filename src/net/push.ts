@@ -1,6 +1,5 @@
 import { withoutKnownSecrets } from '#core/mask/known-secrets.ts';
 import type { PushReply, PushRequest } from '#core/model/push.ts';
-import { isObject } from '#core/object/canonical.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { memberAt, textAt } from '#core/object/value-at.ts';
 import type { Environment } from './proxy.ts';
@@ -45,11 +44,13 @@ function readPartialSuccess({ contentType, body }: SingleResponse): { rejected: 
 const MAX_TEXT = 4096;
 const REJECTED_CONTENT = [400, 413, 422];
 
-/** Reads the error of a JSON response: `error.message` of Google Chat, `message` of Discord or Telegram's `description`. */
-function jsonError(body: Buffer): string {
-  const json = parseJson(body.toString());
-  const error = isObject(json) && isObject(json.error) ? json.error : json;
-  return textAt(error, 'message') ?? textAt(error, 'description') ?? '';
+/** The text of an error response, in which services name the problem in many ways. A web page or binary data has none. */
+function errorText({ contentType, body }: SingleResponse): string {
+  const text = body.toString();
+  // Parsing undoes the escapes that would hide an echoed secret from the redaction.
+  const json = parseJson(text);
+  if (json !== undefined) return JSON.stringify(json).replace(/^\{\}$/, '');
+  return /^\s*<|\ufffd/.test(text) || contentType.includes('protobuf') ? '' : text;
 }
 
 /** Discord and Telegram also give the delay in the body. */
@@ -61,13 +62,11 @@ function retrySeconds({ retryAfter, body }: SingleResponse): number {
 }
 
 function replyOf(response: SingleResponse, request: PushRequest): PushReply {
-  const { status, contentType, body } = response;
+  const { status } = response;
   const quote = (text: string): string =>
     text.trim() === '' ? '' : `: ${redact(text.slice(0, MAX_TEXT).trim(), request)}`;
   if (status < 200 || status >= 300) {
-    // Slack answers with a bare code, such as channel_not_found.
-    const isText = contentType.startsWith('text/plain') || /^[a-z_]{1,60}$/.test(body.toString());
-    const reason = `the response was ${status}${isText ? quote(body.toString()) : quote(jsonError(body))}`;
+    const reason = `the response was ${status}${quote(errorText(response))}`;
     const seconds = retrySeconds(response);
     return {
       state: 'refused',

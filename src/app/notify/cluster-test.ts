@@ -48,7 +48,7 @@ const ADVICE: readonly (readonly [error: RegExp, advice: string])[] = [
     "the server's certificate was rejected; for a private CA, set the chart's value caBundle",
   ],
   [
-    /^the response was (401|403|404|410)\b/,
+    /^the response was (3\d\d|401|403|404|410)\b/,
     'check that the URL is complete, and that its webhook still exists',
   ],
 ];

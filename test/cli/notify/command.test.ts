@@ -29,6 +29,19 @@ test('notify test names the failing sinks, but not their URLs', async () => {
 });
 
 test.each([
+  ['{"code":42908,"error":"the quota is used up"}', ': {"code":42908,"error":"the quota is used up"}'],
+  ['{\n  "error": "no hook \\u0054ok3n-s3cret"\n}', ': {"error":"no hook ***"}'],
+  ['Invalid webhook URL', ': Invalid webhook URL'],
+  ['<html><body>Too many requests</body></html>', ''],
+])('notify test shows the error response %j as %j', async (text, shown) => {
+  const { run, behave } = await notificationFixture();
+  behave({ status: 429, text, headers: { 'Content-Type': 'application/octet-stream' } });
+  expect((await run(['notify', 'test'])).stdout).toBe(
+    `ops (webhook): failed: the response was 429${shown}\n`,
+  );
+});
+
+test.each([
   [[], ['notify', 'test'], 'no sink is configured: pass --config'],
   [[SINK], ['notify', 'test', '--sink', 'dev'], 'use one of ops'],
   [[SINK], ['notify', 'now'], 'use minutehand notify test'],

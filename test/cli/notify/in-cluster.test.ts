@@ -91,6 +91,7 @@ describe('notify test --in-cluster', () => {
 
   test.each([
     ['the response was 404: no_service', [secret({ url: 'eA==' })], /404: no_service; check that the URL/],
+    ['the response was 302', [secret({ url: 'eA==' })], /302; check that the URL is complete/],
     ['ENOTFOUND', [secret({ url: 'eA==' })], /ENOTFOUND; DNS did not resolve/],
     ['ECONNREFUSED', [secret({ url: 'eA==' })], /ECONNREFUSED; .*network policies/],
     ['SELF_SIGNED_CERT_IN_CHAIN', [secret({ url: 'eA==' })], /caBundle/],
