@@ -10,6 +10,7 @@ import type { JsonObject } from '#core/object/object.ts';
 import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
 import { podCause } from '#kubernetes/pods/pod-cause.ts';
 import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
@@ -181,7 +182,7 @@ function handoverLimits(): void {
     const log = (await tick(4, '--log-format=json')).stdout.slice(-2048);
     const containerStatuses = [{ name: 'tick', state: { terminated: { exitCode: 3, message: log } } }];
     const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'tick' }, status: { containerStatuses } };
-    expect(podCause(pod)?.text).toMatch(
+    expect(causeText(podCause(pod)?.cause)).toMatch(
       /^container tick exited with 3: tick partly done.*default\/report.*forbidden/,
     );
     expect(

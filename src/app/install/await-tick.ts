@@ -14,7 +14,7 @@ import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { statusMessage } from '#health/status/causes.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';
-import { causeText, eventText, jobCause } from '#kubernetes/pods/pod-cause.ts';
+import { eventText, jobCause, podCauseText } from '#kubernetes/pods/pod-cause.ts';
 import { RELEASE } from './helm.ts';
 import { readRejection } from './rejected-tick.ts';
 
@@ -46,7 +46,7 @@ async function readCause(store: OpenedStore, job: KubeObject): Promise<string | 
   });
   const events = await listWarnings({ store }, RELEASE);
   const cause = jobCause(name, objectsIn(pods), objectsIn(events));
-  if (cause) return causeText(cause);
+  if (cause) return podCauseText(cause);
   return jobPhase(job) === 'failed' ? statusMessage(job) : undefined;
 }
 

@@ -16,6 +16,7 @@ import { JOB_NAME_LABEL, type RunPhase } from '#core/run/phase.ts';
 import { statusMessage } from '#health/status/causes.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
 import { jobCause } from '#kubernetes/pods/pod-cause.ts';
 import { oldestFirst } from '#kubernetes/pods/pod-logs.ts';
 
@@ -97,6 +98,6 @@ export async function whyNoLog(session: Session, state: RunState): Promise<strin
   const { run, jobName, pods, whyPodsUnread } = state;
   if (whyPodsUnread !== undefined) return `its pods cannot be read: ${whyPodsUnread}`;
   const events = objectsIn(await listWarnings(session, run.metadata.namespace ?? ''));
-  const cause = jobCause(jobName, pods, events)?.text ?? statusMessage(run);
+  const cause = causeText(jobCause(jobName, pods, events)?.cause) ?? statusMessage(run);
   return cause ? `${stageText(state)}: ${cause}` : stageText(state);
 }

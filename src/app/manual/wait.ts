@@ -13,7 +13,10 @@ import { latestWarning, statusMessage } from '#health/status/causes.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { hasRunningContainer } from '#kubernetes/api/job-trouble.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
-import { causeText, jobCause, normalizedCause } from '#kubernetes/pods/pod-cause.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
+import { parseCause } from '#kubernetes/pods/parse-cause.ts';
+import { jobCause, podCauseText } from '#kubernetes/pods/pod-cause.ts';
+import { causeKey } from '#kubernetes/pods/same-cause.ts';
 
 export type WaitOptions = Optional<{
   /** Waits this long for the result. The status is then `partial` unless the result is a success. */
@@ -135,12 +138,15 @@ async function inspect(
     const ending = ofPods.includes('pod Succeeded') ? 'pod Succeeded' : 'pod Failed';
     return { phase: `${ending}; the next tick records the result`, cause: undefined };
   }
-  if (cause !== undefined || pods.length > 0) return { phase, cause: cause && causeText(cause) };
+  if (cause !== undefined || pods.length > 0) return { phase, cause: cause && podCauseText(cause) };
   const warning = latestWarning(object, { pods: () => pods, warnings: () => events }, session.now - 1);
   const message = own && statusMessage(object);
   return {
     phase,
-    cause: message || warning || (phase === UNTOUCHED ? whyUntouched(session, object, waitedMs) : undefined),
+    cause:
+      message ||
+      causeText(warning) ||
+      (phase === UNTOUCHED ? whyUntouched(session, object, waitedMs) : undefined),
   };
 }
 
@@ -160,6 +166,6 @@ export function progressReporter(
       return;
     const { phase, cause } = await inspect(session, object, waited);
     if (isNew(name, phase)) announce(notice(`${name}: ${reword(phase)}`));
-    if (cause && isNew(name, normalizedCause(cause))) announce(notice(`${name}: ${cause}`, 'warning'));
+    if (cause && isNew(name, causeKey(parseCause(cause)))) announce(notice(`${name}: ${cause}`, 'warning'));
   };
 }

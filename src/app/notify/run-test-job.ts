@@ -16,6 +16,7 @@ import { spanText } from '#core/time/span-text.ts';
 import { statusMessage } from '#health/status/causes.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
 import { jobCause } from '#kubernetes/pods/pod-cause.ts';
 
 const POLL_MS = 1000;
@@ -83,14 +84,15 @@ async function readProgress(store: OpenedStore, created: KubeObject): Promise<Pr
   const cause = jobCause(name, pods, events);
   if (exitCode !== undefined || phase === 'failed') {
     const output = pod && (await readOutput(store, pod, container));
-    return failed(cause?.text ?? (statusMessage(read.object) || 'its Job has failed'), output);
+    return failed(causeText(cause?.cause) ?? (statusMessage(read.object) || 'its Job has failed'), output);
   }
   // `blocked` without a pod means that the pod could not be created, for example because of a quota.
-  if (pod === undefined && cause?.state === 'blocked') return { state: 'rejected', cause: cause.text };
+  if (pod === undefined && cause?.state === 'blocked')
+    return { state: 'rejected', cause: causeText(cause.cause) };
   // The Job was created without `suspend`, so something in the cluster, such as a queue, has set it.
   if (memberAt(read.object.spec, 'suspend') === true)
     return { state: 'rejected', cause: 'the cluster keeps its Job suspended' };
-  return { state: 'pending', cause: cause?.text };
+  return { state: 'pending', cause: causeText(cause?.cause) };
 }
 
 function reportDelay(report: CauseReporter, cause: string | undefined): void {

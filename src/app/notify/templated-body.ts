@@ -8,6 +8,7 @@ import { instant } from '#core/time/instant.ts';
 import type { AlertEvent } from '#health/notify/event.ts';
 import type { Notification } from '#health/render/notify/notification.ts';
 import { type BodyTemplate, templateVariables } from '#health/render/notify/templates.ts';
+import { plainCause } from '#kubernetes/pods/cause.ts';
 
 type TemplatePorts = Pick<Ports, 'renderJson'>;
 
@@ -34,7 +35,13 @@ const ALERT = {
 } as const;
 /** It breaks JSON that a template builds without the filter `json`. */
 const QUOTED = 'no file "C:\\data"';
-const FIRING: AlertEvent = { ...ALERT, status: 'firing', message: QUOTED, cause: QUOTED, logs: QUOTED };
+const FIRING: AlertEvent = {
+  ...ALERT,
+  status: 'firing',
+  message: QUOTED,
+  cause: plainCause(QUOTED),
+  logs: QUOTED,
+};
 const REMINDER: AlertEvent = { ...FIRING, status: 'reminder', logTail: { id: '', lines: [QUOTED] } };
 const RECOVERED: AlertEvent = { ...ALERT, status: 'recovered', endedAt: NOW };
 

@@ -224,7 +224,9 @@ function withInstallCommands(row: ScheduleHealth, installer: Installer): Schedul
   return {
     ...row,
     message: withInstallCommand(message, installer, key.namespace),
-    cause: cause && withInstallCommand(cause, installer, key.namespace),
+    cause: cause?.map((part) =>
+      part.detail ? { ...part, detail: withInstallCommand(part.detail, installer, key.namespace) } : part,
+    ),
   };
 }
 

@@ -64,6 +64,16 @@ function allowedSeconds({ object, usual, next }: Expectation, since: Instant, is
   );
 }
 
+/** Every order waits a moment for its driver. */
+const MENTIONED_WAIT_SECONDS = 300;
+
+/** A span that leaves out a wait says so. */
+function originText(run: Run, since: Instant): string {
+  return since === run.admittedAt && since - (startOfRun(run) ?? since) > MENTIONED_WAIT_SECONDS
+    ? ' after its wait'
+    : '';
+}
+
 /** Returns the unfinished run among `candidates` that has been stuck the longest. */
 export function findStuckRun(
   candidates: readonly Run[],
@@ -78,7 +88,14 @@ export function findStuckRun(
     const name = run.object === expected.object ? 'a run' : `${kind} ${metadata.name}`;
     const stuck = (limit: number, reason: StuckRun['reason'], state: string): StuckRun[] =>
       now - since > limit
-        ? [{ run, reason, since, message: `${name} has been ${state} for ${spanText(now - since)}` }]
+        ? [
+            {
+              run,
+              reason,
+              since,
+              message: `${name} has been ${state} for ${spanText(now - since)}${originText(run, since)}`,
+            },
+          ]
         : [];
     if (deleted !== undefined) return stuck(STUCK_SECONDS, 'RunTerminating', 'terminating');
     // Only the driver can tell whether its queue moves.

@@ -4,6 +4,7 @@
  * report it, as when its pod fits no node, they become missed.
  */
 
+import { causeText } from '#kubernetes/pods/cause.ts';
 import { type SeriesView, storedCause } from './record-runs.ts';
 import { isOfRun, type SlotRecord } from './records.ts';
 import { behindStuckRunCause, reasonOf } from './stored-causes.ts';
@@ -22,7 +23,7 @@ function isBehindStuckRun(record: SlotRecord): boolean {
 function causeOfBlock(blocked: readonly SlotRecord[], view: SeriesView): string | undefined {
   // Set while the health rules report an active run. Its problem (`cause`) may be unknown.
   const stuckNow = view.stuckRun?.();
-  if (stuckNow?.cause) return storedCause(behindStuckRunCause(stuckNow.cause));
+  if (stuckNow?.cause) return storedCause(behindStuckRunCause(causeText(stuckNow.cause)));
   // The run may have ended by now. An earlier slot that it blocked then still shows that it was stuck, and why.
   const recordedCause = blocked.findLast(isBehindStuckRun)?.cause;
   if (recordedCause !== undefined) return recordedCause;

@@ -3,14 +3,16 @@ import { maskText, newMask } from '#core/mask/mask.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, instant, latestOf } from '#core/time/instant.ts';
-import { jobReasonIn } from '#kubernetes/pods/limit-causes.ts';
-import { namesEnd } from '#kubernetes/pods/pod-cause.ts';
+import { type Cause, causeText, hasPart, jobReasonOf, joinCauses } from '#kubernetes/pods/cause.ts';
+import { parseCause } from '#kubernetes/pods/parse-cause.ts';
 import { deletedFailure, keyOfRecord, keyOfRun, slotOfRun } from './recall.ts';
 import { hasResult, isOfRun, type RunTotals, type SlotRecord } from './records.ts';
 
 export type NoRun = Pick<SlotRecord, 'outcome' | 'cause'>;
 
-type Explanation = Pick<SlotRecord, 'cause' | 'logTail'>;
+interface Explanation extends Pick<SlotRecord, 'logTail'> {
+  readonly cause?: Cause | undefined;
+}
 
 /** What one tick knows about one series of slots. */
 export interface SeriesView {
@@ -52,7 +54,7 @@ export interface SeriesView {
   /** The slots since the last success whose runs have failed and are gone, newest first. */
   readonly deletedFailures?: () => readonly Instant[];
   /** The cause of a failure whose run is gone. */
-  readonly causeOfDeleted: (slot: Instant) => string | undefined;
+  readonly causeOfDeleted: (slot: Instant) => Cause | undefined;
   /** Adds to the cause of a failed run why its pod is gone, if it is. */
   readonly withGonePod: (found: Explanation, run: Run) => Explanation;
 }
@@ -62,8 +64,9 @@ const MAX_CAUSE = 300;
 const ON_TIME_SECONDS = 60;
 
 /** Masks a cause and cuts out its middle: it starts with the container name, and a log ends with the error. */
-export function storedCause(cause: string | undefined): string | undefined {
-  const text = cause && maskText(cause, newMask());
+export function storedCause(cause: Cause | string | undefined): string | undefined {
+  const whole = typeof cause === 'string' ? cause : causeText(cause);
+  const text = whole && maskText(whole, newMask());
   if (!text || text.length <= MAX_CAUSE) return text || undefined;
   return `${text.slice(0, MAX_CAUSE / 2 - 1)}…${text.slice(-MAX_CAUSE / 2)}`.toWellFormed();
 }
@@ -116,9 +119,10 @@ function withFinalCause(record: SlotRecord, view: SeriesView): SlotRecord {
   const isOwn = (run: Run): boolean => run.phase === 'failed' && keyOfRun(run) === keyOfRecord(record);
   const live = view.runs.find(isOwn);
   // The cause of a deleted run may date from before its end.
-  const lacksReason = live === undefined && jobReasonIn(record.cause) === undefined;
-  const reason = lacksReason ? jobReasonIn(view.causeOfDeleted(record.slot)) : undefined;
-  const cause = reason === undefined ? record.cause : `${reason}; ${record.cause}`;
+  const recorded = parseCause(record.cause);
+  const lacksReason = live === undefined && jobReasonOf(recorded) === undefined;
+  const reason = lacksReason ? jobReasonOf(view.causeOfDeleted(record.slot)) : undefined;
+  const cause = joinCauses(reason && [{ kind: 'job', reason }], recorded);
   const found = view.withGonePod({ ...record, cause }, live ?? deletedFailure(record.slot));
   return { ...record, cause: storedCause(found.cause) };
 }
@@ -151,7 +155,11 @@ export function isMerged(records: readonly SlotRecord[], key: number): boolean {
 }
 
 /** Explains a run that has failed or is active. */
-function explained(run: Run, known: SlotRecord | undefined, view: SeriesView): Explanation {
+function explained(
+  run: Run,
+  known: SlotRecord | undefined,
+  view: SeriesView,
+): Pick<SlotRecord, 'cause' | 'logTail'> {
   if (run.phase === 'failed' && known?.outcome === 'failed') {
     // The pods of an old failure are gone, so its first cause is the best. The latest may still get its log.
     const isLatest = view.runs.every((other) => !isFinished(other) || (slotOfRun(other) ?? 0) <= known.slot);
@@ -160,7 +168,8 @@ function explained(run: Run, known: SlotRecord | undefined, view: SeriesView): E
   }
   const found = view.causeOf(run);
   // A ready pod has overcome whatever delayed its start.
-  const isOutdated = Boolean(memberAt(run.object.status, 'ready')) && !namesEnd(known?.cause);
+  const isOutdated =
+    Boolean(memberAt(run.object.status, 'ready')) && !hasPart(parseCause(known?.cause), 'exit', 'stop');
   const earlier = known?.outcome === 'running' && !isOutdated ? known : undefined;
   return { cause: storedCause(found?.cause) ?? earlier?.cause, logTail: found?.logTail ?? earlier?.logTail };
 }

@@ -3,7 +3,8 @@
 import type { FinishedTest } from '#core/kind/restore-evidence.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { DAY, WEEK } from '#core/time/units.ts';
-import { excerpt, splitLogs } from '#kubernetes/pods/pod-cause.ts';
+import { splitLogs } from '#kubernetes/pods/parse-cause.ts';
+import { excerpt } from '#kubernetes/pods/pod-cause.ts';
 import { MAX_NUMBER } from './encoding.ts';
 import type { TestRecord } from './records.ts';
 

@@ -3,6 +3,8 @@ import type { ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { freezeText } from '#health/status/freeze.ts';
 import type { HealthState } from '#health/status/health.ts';
+import type { Cause } from '#kubernetes/pods/cause.ts';
+import { parseCause } from '#kubernetes/pods/parse-cause.ts';
 import { type Alert, ENDINGS, keyOfId, type View } from './alerts.ts';
 import { needsAttention } from './observation.ts';
 
@@ -15,11 +17,12 @@ export interface AlertEvent {
   readonly health: HealthState;
   readonly reason: string;
   readonly message?: string | undefined;
-  readonly cause?: string | undefined;
+  readonly cause?: Cause | undefined;
   readonly warnings?: readonly string[] | undefined;
   /** The text of the annotation `minutehand.dev/note`. */
   readonly note?: string | undefined;
   readonly logs?: string | undefined;
+  readonly isLogShortLived?: boolean | undefined;
   readonly logTail?: LogTail | undefined;
   readonly since: Instant;
   readonly endedAt?: Instant | undefined;
@@ -47,7 +50,13 @@ export function eventOf(alert: Alert, { observations }: View): AlertEvent {
     missed: false,
   };
   if (ending !== undefined)
-    return { ...event, status: ending, endedAt: alert.at, missed: isUnannounced(alert), cause: storedCause };
+    return {
+      ...event,
+      status: ending,
+      endedAt: alert.at,
+      missed: isUnannounced(alert),
+      cause: parseCause(storedCause),
+    };
   const status = progress === 'new' ? 'firing' : 'reminder';
   if (seen !== undefined && needsAttention(seen))
     return {
@@ -57,9 +66,10 @@ export function eventOf(alert: Alert, { observations }: View): AlertEvent {
       cause: seen.cause,
       warnings: seen.warnings,
       logs: seen.logs,
+      isLogShortLived: seen.isLogShortLived,
       logTail: seen.logTail,
     };
   const current =
     seen === undefined ? 'it was not read in this tick' : `it is now ${seen.health}: ${seen.message}`;
-  return { ...event, status, message: current, cause: storedCause };
+  return { ...event, status, message: current, cause: parseCause(storedCause) };
 }

@@ -22,6 +22,8 @@ function notificationSchema() {
     ),
     note: described(z.optional(z.string()), "The text of the schedule's annotation minutehand.dev/note"),
     logs: described(text(), 'The command that prints the log'),
+    logsWarning: described(z.optional(z.string()), 'Says why that command may soon fail'),
+    rerun: described(z.optional(z.string()), 'The command that repeats a failed run'),
     logTail: described(
       z.optional(z.array(z.string())),
       "The lines with the error from the failed container's log, masked and shortened",

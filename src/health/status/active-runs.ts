@@ -15,12 +15,13 @@ import { type QueueWait, RENEW_SECONDS } from '#core/run/queue-wait.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { spanText } from '#core/time/span-text.ts';
 import { HOUR } from '#core/time/units.ts';
+import { hasPart, plainCause } from '#kubernetes/pods/cause.ts';
+import { parseCause } from '#kubernetes/pods/parse-cause.ts';
 import {
   excerpt,
   hasRun,
   isLivePod,
   isStarting,
-  namesExit,
   outlastsContainer,
   type PodCause,
   reasonText,
@@ -33,6 +34,7 @@ import {
   latestWarning,
   nearestWarning,
   podsOfRun,
+  statusCause,
 } from './causes.ts';
 import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
 import { mayHideHang, type TimedRuns, withoutNodeWaits } from './node-wait.ts';
@@ -154,7 +156,7 @@ function withoutPods({ run: { object }, name, started, now }: Suspect): Diagnosi
 }
 
 function byOwnStatus({ name, series, run, started: since, now }: Suspect): Diagnosis | undefined {
-  const cause = (run.obstructed || (isUnstarted(run) && !run.parked)) && series.messageOf(run);
+  const cause = (run.obstructed || (isUnstarted(run) && !run.parked)) && statusCause(series, run);
   if (!cause) return undefined;
   const reason = now - since >= PENDING_ERROR_SECONDS ? 'RunPending' : 'RunNotReady';
   return { reason, message: `${name} has been waiting for ${spanText(now - since)}`, since, cause };
@@ -165,12 +167,12 @@ function byRejection(series: RunSeries, run: Run, since: Instant, now: Instant):
   const { kind, metadata } = run.object;
   const reason = now - since >= REJECTED_SECONDS ? 'RunPending' : 'RunNotReady';
   const message = `${kind} ${metadata.name} has been waiting for ${spanText(now - since)}`;
-  return { reason, message, since, cause: series.messageOf(run) };
+  return { reason, message, since, cause: statusCause(series, run) };
 }
 
 function byQueue(run: Run, wait: QueueWait, { now, tolerance }: HealthContext): Diagnosis {
   const name = `${run.object.kind} ${run.object.metadata.name}`;
-  const details = { since: startOfWork(run), cause: excerpt(wait.message) };
+  const details = { since: startOfWork(run), cause: parseCause(excerpt(wait.message)) };
   if (now - wait.seenAt > RENEW_SECONDS + tolerance) {
     const message = `${name} is queued, and no tick has updated it for ${spanText(now - wait.seenAt)}; check that ticks run with jobDriver: manage`;
     return { reason: 'RunPending', message, ...details };
@@ -202,8 +204,13 @@ function notPickedUp({ name, series, run, started: since, now, startError }: Sus
     startError === undefined
       ? `it has no status; check that ${executor} is installed and running`
       : excerpt(startError);
-  if (series.reportsQueuedRuns) return { reason: 'RunPending', message, since, cause };
-  return { reason: 'RunNotReady', message, since, cause: `${cause}, and not busy with another run` };
+  if (series.reportsQueuedRuns) return { reason: 'RunPending', message, since, cause: plainCause(cause) };
+  return {
+    reason: 'RunNotReady',
+    message,
+    since,
+    cause: plainCause(`${cause}, and not busy with another run`),
+  };
 }
 
 /** Diagnoses a pod that reports no error, and that no kubelet has accepted. */
@@ -221,7 +228,7 @@ function unacceptedCause(pod: KubeObject): readonly PodCause[] {
       : scheduled || node
         ? `the kubelet of ${node ?? 'its node'} has not accepted the pod`
         : `${textMember(spec, 'schedulerName') ?? 'the scheduler'} has not assigned the pod to a node`;
-  return [{ state: 'waiting', text, since: createdAt(pod) }];
+  return [{ state: 'waiting', cause: plainCause(text), since: createdAt(pod) }];
 }
 
 /** Inspects the pods of an active run, unless its Job reports them as ready. */
@@ -256,11 +263,11 @@ function withoutController(suspect: Suspect, podless: Diagnosis | undefined): Di
 }
 
 /** The remaining container may have work of its own, so the run is only stuck once it takes too long. */
-function withSidecar({ name, started, usual = 0, now }: Suspect, cause: PodCause): Diagnosis | undefined {
-  const { since, text, logs } = cause;
+function withSidecar({ name, started, usual = 0, now }: Suspect, found: PodCause): Diagnosis | undefined {
+  const { since, cause, logs } = found;
   if (Math.min(now - started - usual, now - (since ?? 0)) < SIDECAR_SECONDS) return undefined;
   const message = `${name} does not end; ${SIDECAR_ADVICE}`;
-  return { reason: 'RunNotReady', message, since, cause: text, logs };
+  return { reason: 'RunNotReady', message, since, cause, logs };
 }
 
 /** Judges another operator's run for which no pod was found. */
@@ -286,7 +293,8 @@ function withQuietPods(suspect: Suspect, pods: readonly KubeObject[]): Diagnosis
 function stillWithoutPod(suspect: Suspect): Diagnosis | undefined {
   const { name, series, run, started, usual, now, evidence } = suspect;
   const isRequired = series.podsOf(run)?.isRequired;
-  const cause = nearestWarning(series, run, evidence) ?? ((isRequired && series.messageOf(run)) || undefined);
+  const cause =
+    nearestWarning(series, run, evidence) ?? ((isRequired && statusCause(series, run)) || undefined);
   const podless: Diagnosis = {
     ...cannotStart(`${name} has been active without a pod`, started, now),
     ...(isUnstarted(run) && { reason: 'RunPending' }),
@@ -307,8 +315,8 @@ function stillUnstarted({ name, run, started: since, now, evidence }: Suspect): 
 }
 
 /** Distinguishes a Job that has run from one that has never started. */
-function startProblem({ name, series, run, evidence }: Suspect, { text }: PodCause): string {
-  if (namesExit(text)) return `${name} has been crashing`;
+function startProblem({ name, series, run, evidence }: Suspect, { cause }: PodCause): string {
+  if (hasPart(cause, 'exit')) return `${name} has been crashing`;
   const hasEndedPod = isJob(run) && countOf(run.object, 'failed') + countOf(run.object, 'succeeded') > 0;
   const hasBegun = hasEndedPod || podsOfRun(series, run, evidence)?.some(hasRun);
   return hasBegun
@@ -316,16 +324,16 @@ function startProblem({ name, series, run, evidence }: Suspect, { text }: PodCau
     : `${name} has been unable to start a pod`;
 }
 
-function byCause(suspect: Suspect, cause: InspectedCause): Diagnosis {
+function byCause(suspect: Suspect, found: InspectedCause): Diagnosis {
   const { name, started, now } = suspect;
-  const { state, since = started, text, logs, logTail } = cause;
-  const details = { cause: text, logs, logTail };
+  const { state, since = started, cause, logs, logTail } = found;
+  const details = { cause, logs, logTail };
   const isStuck = now - since >= TIMEOUT_SECONDS[state];
   if (state === 'hung') {
     const message = `${name} has failed, but its pod does not end; ${SIDECAR_ADVICE}`;
     return { reason: isStuck ? 'RunTooLong' : 'RunNotReady', message, since, ...details };
   }
-  if (isStuck) return { ...cannotStart(startProblem(suspect, cause), since, now), ...details };
+  if (isStuck) return { ...cannotStart(startProblem(suspect, found), since, now), ...details };
   const waiting = `${name} is waiting for its pod, and counts as stuck after ${spanText(TIMEOUT_SECONDS[state])}`;
   const message = state === 'failed' ? `${name} is retrying` : waiting;
   return { reason: 'RunNotReady', message, ...details };

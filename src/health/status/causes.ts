@@ -5,15 +5,16 @@ import type { KubeObject } from '#core/object/object.ts';
 import { memberAt, textMember } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { type Cause, causeText, hasPart, joinCauses, logsIn } from '#kubernetes/pods/cause.ts';
+import { hasStandardMessage } from '#kubernetes/pods/limit-causes.ts';
+import { parseCause } from '#kubernetes/pods/parse-cause.ts';
 import {
   eventText,
   eventTime,
   excerpt,
   jobCause,
-  namesExit,
   type PodCause,
   reasonText,
-  splitLogs,
   warningsAbout,
 } from '#kubernetes/pods/pod-cause.ts';
 import type { Diagnosis, Evidence } from './health.ts';
@@ -97,10 +98,15 @@ export function inspectRun(
   return { pods, cause: cause && { ...cause, logTail: logTailOf(cause, run, evidence) } };
 }
 
+/** The cause in the run's own status. */
+export function statusCause(series: RunSeries, run: Run): Cause | undefined {
+  return parseCause(series.messageOf(run));
+}
+
 /** Whether a driver has copied the cause of a recorded failure from its pods. They are large, and add only the log. */
 function isExplainedByStatus(series: RunSeries, run: Run, evidence: Evidence): boolean {
   const needsLog = evidence.logTail !== undefined && run.recordedLog === undefined;
-  return run.recorded !== undefined && !needsLog && splitLogs(series.messageOf(run)).logs !== undefined;
+  return run.recorded !== undefined && !needsLog && logsIn(statusCause(series, run)) !== undefined;
 }
 
 /** The history shortens a long message, and may cut its remedy. The run's own copy is then better. */
@@ -111,36 +117,45 @@ function isRecordOf({ recorded }: Run, message: string): boolean {
 
 /** Combines the run's status message with its pods' cause. Falls back to its latest Warning event. */
 export function explainRun(series: RunSeries, run: Run, evidence: Evidence): CauseAndLogs {
-  if (run.recorded?.isGone) return { cause: run.recorded.cause, logTail: run.recordedLog };
+  const recorded = parseCause(run.recorded?.cause);
+  if (run.recorded?.isGone) return { cause: recorded, logTail: run.recordedLog };
   if (isExplainedByStatus(series, run, evidence))
-    return { cause: series.messageOf(run), logTail: run.recordedLog };
+    return { cause: statusCause(series, run), logTail: run.recordedLog };
   const inspected = inspectRun(series, run, evidence);
   // The recorded exit of a container says more than the events of its deleted pod.
-  const hasExit = run.recordedLog !== undefined || namesExit(run.recorded?.cause);
+  const hasExit = run.recordedLog !== undefined || hasPart(recorded, 'exit');
   const prefersRecord = inspected.pods?.length === 0 && hasExit;
   const cause = prefersRecord ? undefined : inspected.cause;
   if (cause === undefined && isRecordOf(run, series.messageOf(run)))
-    return { cause: series.messageOf(run), logTail: run.recordedLog };
+    return { cause: statusCause(series, run), logTail: run.recordedLog };
   const logTail = cause?.logTail ?? run.recordedLog;
   return { cause: combinedCause(series, run, cause, evidence), logs: cause?.logs, logTail };
+}
+
+/** The Job controller's standard sentence, and any advice after it, say less than the cause of a pod. */
+function withoutStandardMessage(cause: Cause | undefined): Cause | undefined {
+  const standard = cause?.find(hasStandardMessage);
+  if (cause === undefined || standard?.kind !== 'job') return cause;
+  return [...cause.slice(0, cause.indexOf(standard)), { ...standard, detail: undefined }];
 }
 
 function combinedCause(
   series: RunSeries,
   run: Run,
-  cause: PodCause | undefined,
+  found: PodCause | undefined,
   evidence: Evidence,
-): string | undefined {
+): Cause | undefined {
   // The history has the cause from the time when the pods existed.
-  const ofPods = cause?.text ?? run.recorded?.cause;
-  const own = series.messageOf(run).replace(ofPods ? /: Job (has reached|was active longer).*/ : /$/, '');
+  const ofPods = found?.cause ?? parseCause(run.recorded?.cause);
+  const own = ofPods ? withoutStandardMessage(statusCause(series, run)) : statusCause(series, run);
   // An operator's message may only count the failed Jobs, whose events have the reason.
   const warning = () =>
     own && run.object.kind === 'Job' ? undefined : nearestWarning(series, run, evidence, !own);
-  const text = ofPods ?? warning() ?? '';
-  const isInRecord = cause === undefined && run.recorded?.cause?.startsWith(own.slice(0, 100));
-  const parts = own.includes(text) ? [own] : isInRecord ? [text] : [own, text];
-  return parts.filter(Boolean).join('; ') || undefined;
+  const added = ofPods ?? warning();
+  const ownText = causeText(own) ?? '';
+  if (ownText.includes(causeText(added) ?? '')) return own;
+  const isInRecord = found === undefined && run.recorded?.cause?.startsWith(ownText.slice(0, 100));
+  return isInRecord ? added : joinCauses(own, added);
 }
 
 /** The latest Warning event of the run's Jobs, or else of the run itself. */
@@ -149,7 +164,7 @@ export function nearestWarning(
   run: Run,
   evidence: Evidence,
   includesRun = true,
-): string | undefined {
+): Cause | undefined {
   const { object } = run;
   const jobs = series.podsOf(run)?.values ?? [];
   // A run without an object shares its names with earlier runs.
@@ -165,11 +180,11 @@ export function latestWarning(
   evidence: Evidence,
   after = 0,
   isAbout = (name: string, kind: string) => name === object.metadata.name && kind === object.kind,
-): string | undefined {
+): Cause | undefined {
   const event = warningsAbout(evidence.warnings(namespaceOf(object)), isAbout).find(
     (one) => !IGNORED_REASONS.includes(one['reason']) && (eventTime(one) ?? Infinity) > after,
   );
-  return event && eventText(event);
+  return event && parseCause(eventText(event));
 }
 
 /** The latest warning about a CronJob's Jobs and their pods. Events outlast both by an hour. */
@@ -177,14 +192,12 @@ export function deletedJobWarning(
   cronJob: KubeObject,
   evidence: Evidence,
   after: Instant | undefined,
-): string | undefined {
+): Cause | undefined {
   const prefix = `${cronJob.metadata.name}-`;
   const events = warningsAbout(
     evidence.warnings(namespaceOf(cronJob)),
     (name) => name.startsWith(prefix) && /^\d{8,}(-\w{5})?$/.test(name.slice(prefix.length)),
   ).filter((one) => (eventTime(one) ?? Infinity) > (after ?? 0));
   const latestByKind = Map.groupBy(events, ({ regarding }) => (isObject(regarding) ? regarding['kind'] : ''));
-  return (
-    [...latestByKind.values()].flatMap(([event]) => (event ? eventText(event) : [])).join('; ') || undefined
-  );
+  return joinCauses(...[...latestByKind.values()].map(([event]) => event && parseCause(eventText(event))));
 }

@@ -4,6 +4,8 @@ import { type CompiledTrigger, mergedSlots, previousSlot } from '#core/forecast/
 import type { ForecastKind, RunSource, StatusMessage } from '#core/kind/forecast-kind.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import { joinCauses } from '#kubernetes/pods/cause.ts';
+import { parseCause } from '#kubernetes/pods/parse-cause.ts';
 import { excerpt } from '#kubernetes/pods/pod-cause.ts';
 import { entryHealth } from './entry-health.ts';
 import { forecastOnlySeries, type TriggerGroup } from './external-series.ts';
@@ -116,7 +118,8 @@ function findGap(
   if (runs.some((run) => !isFinished(run) && run.slot === handled)) return undefined;
   if (context.isExcerpt && runs.length === 0) return undefined;
   const own = runs.filter(({ startedAt = 0 }) => startedAt >= handled);
-  return schedule.gaps?.find(own, handled, context.referents);
+  const gap = schedule.gaps?.find(own, handled, context.referents);
+  return gap && { ...gap, cause: joinCauses(gap.cause) };
 }
 
 function operatorProblem(
@@ -125,7 +128,7 @@ function operatorProblem(
 ): Diagnosis | undefined {
   const { error, failure, warning } = schedule;
   const of = (reason: Diagnosis['reason'], message: string, status: StatusMessage | undefined) =>
-    status && { reason, message, since: status.since, cause: excerpt(status.message) || undefined };
+    status && { reason, message, since: status.since, cause: parseCause(excerpt(status.message)) };
   // Operators retry, so a recent error may be transient.
   const isLasting = now - (error?.since ?? 0) > tolerance;
   return (
@@ -170,7 +173,7 @@ function withDelegate(own: Health, cronJob: Health): Health {
   const facts = { lastSuccess: own.lastSuccess, activeRun: cronJob.activeRun ?? own.activeRun };
   if (cronJob.reason === 'RunNotReady') return { ...own, ...withProblem(own, cronJob), ...facts };
   if (!isUnhealthyReason(cronJob) && cronJob.reason !== 'Suspended') return { ...own, ...facts };
-  const cause = [cronJob.cause, own.cause].filter(Boolean).join('; ') || undefined;
+  const cause = joinCauses(cronJob.cause, own.cause);
   return { ...own, ...cronJob, ...facts, cause };
 }
 
@@ -190,7 +193,7 @@ function recordedHealth(entry: ForecastEntry, context: HealthContext): Health {
       logs: undefined,
       logTail: undefined,
       ...problem,
-      cause: causes.filter(Boolean).join('; ') || own.cause,
+      cause: joinCauses(...causes) ?? own.cause,
     };
   }
   return delegate ? withDelegate(own, entryHealth(delegate, context)) : own;

@@ -1,6 +1,7 @@
 /** Explains a failed run. If its pod has left no error, the pod of the current run usually shows the same problem. */
 
 import type { Run } from '#core/run/phase.ts';
+import { joinCauses, withLead } from '#kubernetes/pods/cause.ts';
 import { namesDeadline, namesOnlyLimits } from '#kubernetes/pods/limit-causes.ts';
 import { type CauseAndLogs, explainRun, inspectRun } from './causes.ts';
 import { withGonePod, withUnreadPods } from './gone-pod.ts';
@@ -22,6 +23,10 @@ export function explainFailure(
   const live = causes.findLast(({ state }) => state !== 'lingering');
   if (live === undefined) return own;
   // The deadline may be too short, and the current pod may have a passing problem.
-  const earlier = namesDeadline(own.cause) ? `; in the failed run, ${own.cause}` : '';
-  return { cause: `in the current run, ${live.text}${earlier}`, logs: live.logs, logTail: live.logTail };
+  const earlier = namesDeadline(own.cause) ? own.cause : undefined;
+  const cause = joinCauses(
+    withLead('in the current run, ', live.cause),
+    earlier && withLead('in the failed run, ', earlier),
+  );
+  return { cause, logs: live.logs, logTail: live.logTail };
 }

@@ -4,8 +4,7 @@
  * failed pods with their logs; to keep them, set restartPolicy: Never".
  *
  * The health checks and the run history call `withGonePod`. The history stores the note with the cause, because the Job
- * and the settings may be different by the time of a reminder. A cause is plain text whose parts are joined by "; ", so
- * the rules here match its words.
+ * and the settings may be different by the time of a reminder.
  *
  * `found` is the explanation so far: the `cause`, a command that prints the log (`logs`), and the saved end of the log
  * (`logTail`).
@@ -16,14 +15,16 @@ import type { Json, KubeObject } from '#core/object/object.ts';
 import { memberAt, textMember, valueAt } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import { shell } from '#core/text/shell-quote.ts';
+import { RUN_DELETED } from '#health/history/stored-causes.ts';
 import {
-  DEADLINE_NOTE,
-  GONE_NOTE,
-  jobReasonIn,
-  namesOnlyLimits,
-  withoutNote,
-} from '#kubernetes/pods/limit-causes.ts';
-import { namesExit } from '#kubernetes/pods/pod-cause.ts';
+  type Cause,
+  type CausePart,
+  hasPart,
+  jobReasonOf,
+  joinCauses,
+  withAdvice,
+} from '#kubernetes/pods/cause.ts';
+import { namesOnlyLimits } from '#kubernetes/pods/limit-causes.ts';
 import { type CauseAndLogs, podsOfRun } from './causes.ts';
 import type { HealthContext } from './health.ts';
 import { restartsInPlace } from './retry.ts';
@@ -66,21 +67,33 @@ const CHECK_NODES = 'check what happened to the nodes';
 const REPLACED =
   'concurrencyPolicy: Replace deletes a run that lasts until the next slot; to let it finish, set Forbid';
 
-/**
- * Matches a cause that already has an error: an exit with a reason or a message, or the stop of the pod by Kubernetes.
- */
-const NAMES_ERROR = /exited with \d+( \(|[^;:]*: )|the pod was stopped|\b(Evicted|Preempting): /;
-/**
- * Matches the parts of a cause that happened after the pod had started, such as `container main exited with 1`. Only
- * these are kept beside the note. An earlier problem, such as a failed image pull, must have passed, because a pod that
- * cannot start does not fail its Job.
- */
-const AFTER_START =
-  /container \S+ exited with \d+|(a deleted pod reported )?NodeNotReady[^;]*|(Container|Pod) [^;]* FailJob rule/g;
-/** The default cause that the run history records for a deleted run. */
-const ONLY_DELETED = /^the run was deleted/;
-/** Matches the cause of a pod that Kubernetes has evicted or preempted. A retry would probably have succeeded. */
+/** The reasons of the events with which Kubernetes stops a pod. */
+const STOPPED = /\b(Evicted|Preempting): /;
+/** The reasons for which Kubernetes evicts or preempts a pod. A retry would probably have succeeded. */
 const DISRUPTION = /EvictionByEvictionAPI|PreemptionByScheduler|DeletionBy\w+|Evicted: The node was low/;
+/** What Kubernetes reports only about a pod that had started. */
+const AFTER_START = /^NodeNotReady.*|(Container|Pod) .* FailJob rule/s;
+
+/** Whether Kubernetes has reported this, and not a container. */
+function reports(cause: Cause | undefined, reason: RegExp): boolean {
+  return cause?.some(({ kind, detail = '' }) => kind !== 'exit' && reason.test(detail)) ?? false;
+}
+
+/** Whether the cause has an exit with a reason or a message, or the stop of the pod by Kubernetes. */
+function hasError(cause: Cause | undefined): boolean {
+  const hasExitError = cause?.some((part) => part.kind === 'exit' && (part.reason ?? part.detail));
+  return hasExitError || hasPart(cause, 'stop') || reports(cause, STOPPED);
+}
+
+/**
+ * Keeps what happened after the pod had started. An earlier problem, such as a failed image pull, must have passed,
+ * because a pod that cannot start does not fail its Job.
+ */
+function afterStart(part: CausePart): readonly CausePart[] {
+  if (part.kind === 'exit') return [{ kind: 'exit', container: part.container, code: part.code }];
+  const detail = AFTER_START.exec(part.detail ?? '')?.[0];
+  return detail === undefined ? [] : [{ kind: part.kind === 'lastEvent' ? 'lastEvent' : 'text', detail }];
+}
 
 /** The Job's own setting, or its template's once the Job is gone. */
 function jobSetting({ series, run }: Failure, name: string): Json | undefined {
@@ -152,22 +165,19 @@ function hasLostPod({ series, run, reason, context }: Failure): boolean {
 }
 
 /** The text of the note, or undefined if nothing shows that the pod is gone. */
-function whyGone(failure: Failure, cause: string): string | undefined {
+function whyGone(failure: Failure, cause: Cause | undefined): string | undefined {
   if (wasReplaced(failure)) return REPLACED;
   const settings = deletingSettingsText(failure);
   if (settings !== undefined) return settings;
   if (!hasLostPod(failure)) return undefined;
   // The container failed by itself and its pod was removed later, so advice about retries or nodes would mislead.
-  if (namesExit(cause)) return `${REMOVED}; the chart's value health.podLogs keeps the end of a log`;
+  if (hasPart(cause, 'exit')) return `${REMOVED}; the chart's value health.podLogs keeps the end of a log`;
   return `${REMOVED}; ${retryAdvice(failure) ?? CHECK_NODES}`;
 }
 
-function hasNote(cause: string): boolean {
-  return withoutNote(cause) !== cause;
-}
-
-function joined(...parts: readonly (string | undefined)[]): string {
-  return parts.filter(Boolean).join('; ');
+/** Whether the cause says why its pod is gone. */
+export function hasNote(cause: Cause | undefined): boolean {
+  return hasPart(cause, 'gone', 'deadline');
 }
 
 /**
@@ -177,17 +187,18 @@ function joined(...parts: readonly (string | undefined)[]): string {
 function withDeadlineNote(found: CauseAndLogs, failure: Failure): CauseAndLogs {
   const deadline = jobSetting(failure, 'activeDeadlineSeconds');
   if (typeof deadline !== 'number' || found.logs !== undefined) return found;
-  const note = `${DEADLINE_NOTE}${deadline}, and deletes the pod with its log`;
-  const advice = namesOnlyLimits(found.cause) ? 'raise it if the run needs longer' : undefined;
-  return { ...found, cause: joined(found.cause, note, advice) };
+  const advice = namesOnlyLimits(found.cause) ? '; raise it if the run needs longer' : '';
+  const detail = `${deadline}, and deletes the pod with its log${advice}`;
+  return { ...found, cause: joinCauses(found.cause, [{ kind: 'deadline', detail }]) };
 }
 
 /** Whether the cause needs no note, because it has an error, or a log that can still be read. */
-function isExplained({ cause = '', logs, logTail }: CauseAndLogs, failure: Failure): boolean {
-  if (NAMES_ERROR.test(cause) || logTail?.lines.length) return true;
+function isExplained({ cause, logs, logTail }: CauseAndLogs, failure: Failure): boolean {
+  if (hasError(cause) || logTail?.lines.length) return true;
   // Without a sign that the Job has failed, a cause such as a failed image pull is the whole explanation: the pod may
   // never have started. A deletion, a limit such as `backoffLimit` or a mere exit code leaves the error open.
-  const leavesErrorOpen = ONLY_DELETED.test(cause) || namesOnlyLimits(cause) || namesExit(cause);
+  const leavesErrorOpen =
+    cause?.[0]?.detail === RUN_DELETED || namesOnlyLimits(cause) || hasPart(cause, 'exit');
   if (failure.reason === undefined && !leavesErrorOpen) return true;
   // A tick can still see the pod of a Job that is being deleted, but its log will be gone when the user looks.
   if (logs === undefined || failure.run.terminating) return false;
@@ -196,17 +207,17 @@ function isExplained({ cause = '', logs, logTail }: CauseAndLogs, failure: Failu
 }
 
 function withCronJobNote(found: CauseAndLogs, failure: Failure): CauseAndLogs {
-  const { cause = '', logTail } = found;
+  const { cause, logTail } = found;
   if (failure.reason === 'DeadlineExceeded') return withDeadlineNote(found, failure);
   // The cause of a disruption already says why the pod is gone, so it gets only the advice to retry, and that once.
-  const retry = DISRUPTION.test(cause) ? retryAdvice(failure) : undefined;
-  if (retry !== undefined && !cause.endsWith(retry))
-    return { ...found, cause: joined(cause.replace(/\.$/, ''), retry) };
+  const retry = reports(cause, DISRUPTION) ? retryAdvice(failure) : undefined;
+  if (cause && retry !== undefined && cause.at(-1)?.detail !== retry)
+    return { ...found, cause: withAdvice(cause, retry) };
   const why = isExplained(found, failure) ? undefined : whyGone(failure, cause);
   if (why === undefined) return found;
-  const partsAfterStart = cause.match(AFTER_START) ?? [];
+  const ofJob: Cause = failure.reason === undefined ? [] : [{ kind: 'job', reason: failure.reason }];
   // The `logs` command is dropped, because it needs the pod.
-  return { cause: joined(failure.reason, ...partsAfterStart, GONE_NOTE + why), logTail };
+  return { cause: joinCauses(ofJob, cause?.flatMap(afterStart), [{ kind: 'gone', detail: why }]), logTail };
 }
 
 /**
@@ -216,7 +227,10 @@ function withCronJobNote(found: CauseAndLogs, failure: Failure): CauseAndLogs {
 function withOtherKindNote(found: CauseAndLogs, failure: Failure): CauseAndLogs {
   const namesOnlyBackoffLimit = failure.reason === 'BackoffLimitExceeded' && namesOnlyLimits(found.cause);
   if (!namesOnlyBackoffLimit || !hasLostPod(failure)) return found;
-  return { ...found, cause: joined(found.cause, GONE_NOTE + REMOVED, CHECK_NODES) };
+  return {
+    ...found,
+    cause: joinCauses(found.cause, [{ kind: 'gone', detail: `${REMOVED}; ${CHECK_NODES}` }]),
+  };
 }
 
 /** Adds the note to the cause of a failed run, unless the error or the pod's log is still there. */
@@ -226,9 +240,9 @@ export function withGonePod(
   run: Run,
   context: HealthContext,
 ): CauseAndLogs {
-  const { cause = '' } = found;
+  const { cause } = found;
   if (hasNote(cause)) return found;
-  const failure = { series, run, reason: jobReasonIn(cause), context };
+  const failure = { series, run, reason: jobReasonOf(cause), context };
   const hasTemplate = memberAt(series.object.spec, 'jobTemplate') !== undefined;
   return hasTemplate ? withCronJobNote(found, failure) : withOtherKindNote(found, failure);
 }
@@ -247,12 +261,12 @@ export function withUnreadPods(
   run: Run,
   { evidence }: HealthContext,
 ): CauseAndLogs {
-  const { cause = '', logs } = found;
+  const { cause, logs } = found;
   if (run.object.kind !== 'Job' || logs !== undefined || hasNote(cause)) return found;
   if (podsOfRun(series, run, evidence) !== undefined) return found;
   return {
     ...found,
-    cause: joined(cause, 'its pods could not be read'),
+    cause: joinCauses(cause, 'its pods could not be read'),
     logs: jobLogsCommand(run.object),
   };
 }

@@ -57,7 +57,10 @@ function hasHadTurn({ series, context }: MemberFacts, since: Instant): boolean {
   const latest = context.recordsOf(series.name).at(-1);
   if (latest?.outcome === 'missed' && latest.last >= since && reasonOf(latest) !== 'ticksStopped')
     return true;
-  return latestWarning(series.object, context.evidence, since - 1)?.startsWith('FailedCreate') === true;
+  return (
+    latestWarning(series.object, context.evidence, since - 1)?.[0]?.detail?.startsWith('FailedCreate') ===
+    true
+  );
 }
 
 function isBehindMember(record: SlotRecord): boolean {

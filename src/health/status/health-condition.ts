@@ -8,6 +8,7 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { withoutAges } from '#core/time/span-text.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
 import { type HealthState, isUnhealthy, type ScheduleHealth } from './health.ts';
 
 /** Flux waits for `Ready`, `Reconciling` and `Stalled`, so the type must be none of them. */
@@ -22,7 +23,7 @@ function statusOf(state: HealthState): ConditionDraft['status'] {
 /** Leaves out the container's log, because more users can read a status than a log. */
 export function healthCondition(health: ScheduleHealth, { metadata }: KubeObject): ConditionDraft {
   const { state, reason, message, cause } = health;
-  const text = [state, withoutAges(message), cause].filter(Boolean).join(': ');
+  const text = [state, withoutAges(message), causeText(cause)].filter(Boolean).join(': ');
   return omitUndefined({
     type: TYPE,
     status: statusOf(state),

@@ -5,6 +5,8 @@ import { spanText } from '#core/time/span-text.ts';
 import { HOUR } from '#core/time/units.ts';
 import { deletedFailure } from '#health/history/recall.ts';
 import { reasonOf } from '#health/history/stored-causes.ts';
+import { type Cause, joinCauses, plainCause, withLead } from '#kubernetes/pods/cause.ts';
+import { parseCause } from '#kubernetes/pods/parse-cause.ts';
 import { excerpt } from '#kubernetes/pods/pod-cause.ts';
 import { judgeActiveRuns } from './active-runs.ts';
 import { type CauseAndLogs, deletedJobWarning, explainRun, latestWarning } from './causes.ts';
@@ -85,35 +87,41 @@ export function findOverdue(
   const expected = edited && (series.catchesUp ? edited : next(edited));
   const isForgiven = edited !== undefined && due <= edited && now - (expected ?? now) <= tolerance;
   const reported =
-    series.obstacle?.() ?? latestWarning(object, evidence, isForgiven ? edited + tolerance : due - 1);
+    parseCause(series.obstacle?.()) ??
+    latestWarning(object, evidence, isForgiven ? edited + tolerance : due - 1);
   // A controller need not catch up on a slot from before an edit or a resume.
   if (isForgiven && reported === undefined) return undefined;
-  return overdueUnlessQueued(series, due, now, reported ?? unreportedCause(series, context, due));
+  return overdueUnlessQueued(series, due, now, reported ?? parseCause(unreportedCause(series, context, due)));
 }
 
 function overdueUnlessQueued(
   series: RunSeries,
   due: Instant,
   now: Instant,
-  cause: string | undefined,
+  cause: Cause | undefined,
 ): Diagnosis | undefined {
   if (series.deferral?.isMoving && cause === undefined) return undefined;
   const message = `the slot was due ${spanText(now - due)} ago and has no run`;
-  return { reason: 'SlotNotStarted', message, since: due, cause: cause ?? series.deferral?.cause };
+  return {
+    reason: 'SlotNotStarted',
+    message,
+    since: due,
+    cause: cause ?? joinCauses(series.deferral?.cause),
+  };
 }
 
 /** Explains a due slot that is not overdue. */
 function findDelayedSlot({ missed, deferral, createError }: RunSeries): Diagnosis | undefined {
   if (createError !== undefined) {
     const message = 'the run of the due slot could not be created yet';
-    return { reason: 'RunNotReady', message, since: missed, cause: createError };
+    return { reason: 'RunNotReady', message, since: missed, cause: parseCause(createError) };
   }
   if (!deferral?.isMoving) return undefined;
   return {
     reason: 'Queued',
     message: 'the due slot waits for its turn',
     since: missed,
-    cause: deferral.cause,
+    cause: plainCause(deferral.cause),
   };
 }
 
@@ -124,7 +132,7 @@ function explainAbsence(judged: Judged): CauseAndLogs {
   const ofRun = active[0] && explainRun(series, active[0], evidence);
   if (ofRun?.cause !== undefined) return ofRun;
   const obstacle = series.obstacle?.();
-  if (obstacle !== undefined) return { cause: obstacle };
+  if (obstacle !== undefined) return { cause: parseCause(obstacle) };
   const ofJob = deletedJobWarning(series.object, evidence, lastSuccess);
   const cause = ofJob ?? latestWarning(series.object, evidence, lastSuccess);
   // Otherwise the slot may have had no run.
@@ -135,7 +143,7 @@ function explainAbsence(judged: Judged): CauseAndLogs {
 
 function explainLostSlot(judged: Judged, slot: Instant): CauseAndLogs {
   const holder = judged.series.lostTurn?.(slot);
-  return holder === undefined ? explainAbsence(judged) : { cause: holder };
+  return holder === undefined ? explainAbsence(judged) : { cause: plainCause(holder) };
 }
 
 /** The slot that the oldest active run serves, if it is not a manual run. */
@@ -228,7 +236,7 @@ function judgeCoverage(judged: Judged): Diagnosis {
   const warning = series.runs.toSorted(byStart).findLast(({ phase }) => phase === 'succeeded')?.warning;
   if (warning !== undefined) {
     const message = 'the last run succeeded with a warning';
-    return { reason: 'BackupWarning', message, cause: excerpt(warning) };
+    return { reason: 'BackupWarning', message, cause: parseCause(excerpt(warning)) };
   }
   return ((series.missed && next(series.missed)) ?? Infinity) <= edited
     ? { reason: 'NoOutcome', message: 'no run has started since the schedule was edited or resumed' }
@@ -302,7 +310,7 @@ export function diagnoseSeries(series: RunSeries, context: HealthContext): Diagn
   return {
     ...facts,
     ...withStreak(diagnosis, facts, outcomes),
-    ...(last?.cause && { cause: `an earlier run failed: ${last.cause}`, logTail: last.logTail }),
+    ...(last?.cause && { cause: withLead('an earlier run failed: ', last.cause), logTail: last.logTail }),
   };
 }
 

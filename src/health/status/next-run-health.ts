@@ -6,6 +6,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { type StartProblem, startProblemText } from '#core/run/start-problem.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
 import type { DoubtRecord } from '#health/history/records.ts';
+import { parseCause } from '#kubernetes/pods/parse-cause.ts';
 import {
   type Diagnosis,
   isUnhealthyReason,
@@ -71,7 +72,12 @@ function ageOf(doubt: StartProblem, lastSuccess: Instant, { schedule, doubts, no
 
 function outageDiagnosis({ what, since, cause }: StartProblem, now: Instant): Diagnosis {
   const isLasting = now - (since ?? 0) > TRANSIENT_SECONDS;
-  return { reason: isLasting ? 'StorageCheckFailed' : 'BackupWarning', message: what, since, cause };
+  return {
+    reason: isLasting ? 'StorageCheckFailed' : 'BackupWarning',
+    message: what,
+    since,
+    cause: parseCause(cause),
+  };
 }
 
 /** Earlier successes do not make a schedule healthy if its next run cannot start. */

@@ -7,6 +7,7 @@ import { startOfWork } from '#core/decide/stuck-run.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt, valueAt } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
+import { withLead } from '#kubernetes/pods/cause.ts';
 import { isLivePod, jobCause } from '#kubernetes/pods/pod-cause.ts';
 import { type CauseAndLogs, logTailOf, podsOfRun } from './causes.ts';
 import type { HealthContext } from './health.ts';
@@ -48,6 +49,6 @@ export function explainRetry(series: RunSeries, run: Run, context: HealthContext
   const noEvents: readonly KubeObject[] = [];
   const attempt = jobCause(metadata.name, podsWithAttempts(series, run, context), noEvents);
   if (attempt?.state !== 'failed') return undefined;
-  const cause = `an earlier attempt failed: ${attempt.text}`;
+  const cause = withLead('an earlier attempt failed: ', attempt.cause);
   return { cause, logs: attempt.logs, logTail: logTailOf(attempt, run, context.evidence) };
 }

@@ -19,6 +19,7 @@ import {
   WAS_BUSY,
   WAS_SUSPENDED,
 } from '#health/history/stored-causes.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
 import { judgeActiveRuns } from './active-runs.ts';
 import { type CauseAndLogs, deletedJobWarning, explainRun } from './causes.ts';
 import { withGonePod } from './gone-pod.ts';
@@ -135,7 +136,7 @@ function whyNoRun(
   if (entry.schedule.suspended) return isBeforeSuspension ? undefined : SUSPENDED;
   const overdue = isUnhealthyReason(diagnosis) ? findOverdue(series, context) : undefined;
   if (isOverdue(series, slot, overdue?.since))
-    return { outcome: 'missed', cause: overdue?.cause ?? diagnosis.cause };
+    return { outcome: 'missed', cause: causeText(overdue?.cause ?? diagnosis.cause) };
   return wasBusy ? BUSY : byExclusion(entry);
 }
 

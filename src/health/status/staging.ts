@@ -4,6 +4,7 @@ import type { AnyEntry } from '#core/forecast/entries.ts';
 import { labelled } from '#core/mask/mask.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { isControlledBy } from '#core/object/owner.ts';
+import { plainCause } from '#kubernetes/pods/cause.ts';
 import { excerpt } from '#kubernetes/pods/pod-cause.ts';
 import { type Diagnosis, type ScheduleHealth, STATE_BY_REASON, withProblemAndCause } from './health.ts';
 
@@ -28,6 +29,6 @@ export function withStagingProblem(
   if (failed === undefined) return row;
   const cause = labelled(`${failed.kind} ${failed.metadata.name}`, excerpt(staging.errorOf(failed) ?? ''));
   const message = `its ${failed.kind} has failed`;
-  const merged = withProblemAndCause(row, { reason: 'PodCannotStart', message, cause });
+  const merged = withProblemAndCause(row, { reason: 'PodCannotStart', message, cause: plainCause(cause) });
   return { ...row, ...merged, state: STATE_BY_REASON[merged.reason] };
 }

@@ -7,6 +7,7 @@ import type { Installer } from '#core/text/install-advice.ts';
 import { formatInstant, formatOrNull, type Instant } from '#core/time/instant.ts';
 import { toHistoryDocument } from '#health/history/history-document.ts';
 import type { HistoryState } from '#health/history/records.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
 import { allWarnings, countHealth, type Diagnosis, type ScheduleHealth } from './health.ts';
 import type { HealthDocument, StatusDocument } from './status-schema.ts';
 
@@ -34,7 +35,7 @@ export function toHealthDocument(
     reason,
     message: maskText(message, mask),
     since: formatOrNull(since),
-    ...(cause && { cause: maskText(cause, mask) }),
+    ...(cause && { cause: maskText(causeText(cause), mask) }),
     ...(logs && { logs }),
     ...toLogTailDocument(logTail),
   };

@@ -6,7 +6,8 @@
 import type { Instant } from '#core/time/instant.ts';
 import type { SlotRecord } from '#health/history/records.ts';
 import { reasonOf, wasStuck } from '#health/history/stored-causes.ts';
-import { splitLogs } from '#kubernetes/pods/pod-cause.ts';
+import { type Cause, withoutLogs } from '#kubernetes/pods/cause.ts';
+import { parseCause } from '#kubernetes/pods/parse-cause.ts';
 
 /** The numbers of failed runs, of lost slots, and of runs that were stuck and succeeded long after their next slot. */
 export type Harm = Readonly<Record<'failed' | 'lost' | 'stuck', number>>;
@@ -17,7 +18,7 @@ export interface Incident extends Harm {
   readonly last: Instant;
   /** The slot of the next success, if the week has one. */
   readonly recoveredAt: Instant | undefined;
-  readonly cause: string | undefined;
+  readonly cause: Cause | undefined;
 }
 
 /**
@@ -65,8 +66,9 @@ function incidentOf(records: readonly SlotRecord[], recoveredAt: Instant | undef
   const cause = records.findLast((one) => one.cause)?.cause;
   const harm = totalHarm(records.map(harmOf));
   // A cause can end with a `kubectl logs` command. It is dropped, because its pod is gone within days.
-  const causeText = cause && splitLogs(cause).text;
-  return [{ ...harm, first: oldest.slot, last: newest.last, recoveredAt, cause: causeText }];
+  return [
+    { ...harm, first: oldest.slot, last: newest.last, recoveredAt, cause: withoutLogs(parseCause(cause)) },
+  ];
 }
 
 /** @param records the scheduled slots of one series, oldest first */

@@ -6,7 +6,8 @@
 import type { Period } from '#core/model/period.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { HOUR } from '#core/time/units.ts';
-import { normalizedCause } from '#kubernetes/pods/pod-cause.ts';
+import type { Cause } from '#kubernetes/pods/cause.ts';
+import { causeKey } from '#kubernetes/pods/same-cause.ts';
 import { hasLostOrStuck, type Incident } from './incidents.ts';
 import type { ScheduleWeek } from './schedule-week.ts';
 
@@ -18,8 +19,8 @@ export interface ScheduleIncident extends Incident {
 export interface Outage extends Period {
   /** True for a gap in the ticks, and false for a surge. */
   readonly isGap: boolean;
-  /** The cause of at least half of the incidents. */
-  readonly cause?: string | undefined;
+  /** One for each incident that has the main cause, which is that of at least half of them. */
+  readonly mainCauses?: readonly Cause[];
   readonly incidents: readonly ScheduleIncident[];
 }
 
@@ -71,7 +72,7 @@ function findSurges(incidents: readonly ScheduleIncident[]): readonly Period[] {
  * a cause count as having the same one.
  */
 function incidentsWithMainCause(incidents: readonly ScheduleIncident[]): readonly ScheduleIncident[] {
-  const groups = Map.groupBy(incidents, ({ cause }) => cause && normalizedCause(cause));
+  const groups = Map.groupBy(incidents, ({ cause, schedule }) => causeKey(cause, schedule.key.name));
   return [...groups.values()].find(({ length }) => 2 * length >= incidents.length) ?? [];
 }
 
@@ -92,7 +93,7 @@ function outageOfSurge({ from, to }: Period, candidates: readonly ScheduleIncide
     from: instant(first),
     to: instant(last),
     isGap: false,
-    cause: [...withMainCause][0]?.cause,
+    mainCauses: [...withMainCause].flatMap(({ cause }) => (cause ? [cause] : [])),
     incidents,
   };
 }

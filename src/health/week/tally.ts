@@ -12,7 +12,9 @@ import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant, later } from '#core/time/instant.ts';
 import type { SeriesHistory, SlotOutcome, SlotRecord } from '#health/history/records.ts';
 import { reasonOf } from '#health/history/stored-causes.ts';
-import { normalizedCause, splitLogs } from '#kubernetes/pods/pod-cause.ts';
+import { type Cause, withoutLogs } from '#kubernetes/pods/cause.ts';
+import { parseCause } from '#kubernetes/pods/parse-cause.ts';
+import { causeKey } from '#kubernetes/pods/same-cause.ts';
 import { findIncidents, type Incident, isLost, isStuckSuccess } from './incidents.ts';
 import { partWithin, slotsIn } from './period.ts';
 import { withRoutineStops } from './routine-stops.ts';
@@ -38,7 +40,7 @@ export function noCounts(): WeekCounts {
 export interface Tally {
   readonly counts: WeekCounts;
   /** The distinct causes of the failed, the lost and the skipped slots (see `isSkipWorthListing`), newest first. */
-  readonly causes: Readonly<Record<'failed' | 'lost' | 'skipped', readonly string[]>>;
+  readonly causes: Readonly<Record<'failed' | 'lost' | 'skipped', readonly Cause[]>>;
   /** An incident is all failed, lost and stuck slots between two normal successes. */
   readonly incidents: readonly Incident[];
   /** The time at which the history begins. Set only if the week has slots before it, which the counts then lack. */
@@ -61,12 +63,14 @@ function isSkipWorthListing(record: SlotRecord): boolean {
 }
 
 /** Returns the causes, newest first. Of several that differ only in details such as pod names, it keeps the newest. */
-function distinctCauses(records: readonly SlotRecord[]): readonly string[] {
+function distinctCauses(records: readonly SlotRecord[]): readonly Cause[] {
   const newestFirst = records.toSorted((a, b) => b.last - a.last);
   // A cause can end with a `kubectl logs` command. It is dropped, because its pod is gone within days.
-  const causes = newestFirst.flatMap(({ cause }) => (cause ? splitLogs(cause).text : []));
-  const similarCauses = Map.groupBy(causes, normalizedCause);
-  const newestOfEach = [...similarCauses.values()].flatMap(([newest]) => newest ?? []);
+  const causes = newestFirst
+    .map(({ cause }) => withoutLogs(parseCause(cause)))
+    .filter((one) => one !== undefined);
+  const sameCauses = Map.groupBy(causes, (cause) => causeKey(cause));
+  const newestOfEach = [...sameCauses.values()].flatMap((same) => same.slice(0, 1));
   return newestOfEach.slice(0, MAX_CAUSES);
 }
 

@@ -4,12 +4,12 @@ import { toVerificationDocument, type VerificationDocument } from '#core/kind/re
 import { maskText, newMask } from '#core/mask/mask.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { formatInstant, formatOrNull } from '#core/time/instant.ts';
+import { type Cause, causeText } from '#kubernetes/pods/cause.ts';
 import type { ScheduleWeek } from './schedule-week.ts';
 import { lateInstallTime, type Week } from './week.ts';
 
-interface ScheduleWeekDocument
-  extends ObjectKey,
-    Pick<ScheduleWeek, 'health' | 'coverage' | 'counts' | 'causes'> {
+interface ScheduleWeekDocument extends ObjectKey, Pick<ScheduleWeek, 'health' | 'coverage' | 'counts'> {
+  readonly causes: Readonly<Record<keyof ScheduleWeek['causes'], readonly string[]>>;
   readonly muted: boolean;
   readonly pause: NonNullable<ScheduleWeek['pause']> | null;
   readonly recordedSince: string | null;
@@ -36,6 +36,7 @@ function testFields({ newest, failed }: NonNullable<ScheduleWeek['tests']>) {
 
 function toScheduleDocument(schedule: ScheduleWeek): ScheduleWeekDocument {
   const { key, health, isMuted, pause = null, coverage, recordedSince, counts, causes, tests } = schedule;
+  const textsOf = (all: readonly Cause[]): readonly string[] => all.map((cause) => causeText(cause));
   return {
     ...key,
     health,
@@ -44,7 +45,7 @@ function toScheduleDocument(schedule: ScheduleWeek): ScheduleWeekDocument {
     coverage,
     recordedSince: formatOrNull(recordedSince),
     counts,
-    causes,
+    causes: { failed: textsOf(causes.failed), lost: textsOf(causes.lost), skipped: textsOf(causes.skipped) },
     ...(tests && testFields(tests)),
   };
 }

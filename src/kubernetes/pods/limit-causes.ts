@@ -1,4 +1,6 @@
-/** Recognizes the causes that name a limit of Kubernetes, and no error. Statuses and the run history store only text. */
+/** Recognizes the causes that name a limit of Kubernetes, and no error. */
+
+import type { Cause, CausePart } from './cause.ts';
 
 /** Follows the deadline of a backup's Job. */
 export const DEADLINE_ADVICE =
@@ -13,32 +15,43 @@ export const JOB_FAILURE_REASONS: readonly string[] = [
   'FailedIndexes',
 ];
 
-/** Prefixes of the note at the end of a cause, which says why the pod is gone. */
-export const GONE_NOTE = 'its pod is gone: ';
-export const DEADLINE_NOTE = 'activeDeadlineSeconds is ';
-const NOTE = new RegExp(`(^|; )(${GONE_NOTE}|${DEADLINE_NOTE}).*`, 's');
-
-export function withoutNote(cause: string): string {
-  return cause.replace(NOTE, '');
+/** Whether the Job controller has added nothing but its standard sentence to the reason. */
+export function hasStandardMessage({ kind, detail = '' }: CausePart): boolean {
+  return kind === 'job' && /^Job (has reached|was active longer)/.test(detail);
 }
 
-/** The reason of the failed Job, which opens a part of the cause. */
-export function jobReasonIn(cause = ''): string | undefined {
-  const openings = cause.split('; ').map((part) => part.replace(/:.*/s, ''));
-  return openings.find((opening) => JOB_FAILURE_REASONS.includes(opening));
+function isDeadline(part: CausePart): boolean {
+  if (part.kind === 'job') return part.reason === 'DeadlineExceeded';
+  return part.kind === 'stop' && part.detail.startsWith('DeadlineExceeded');
 }
 
-const LIMITS = [
-  /^(BackoffLimitExceeded|DeadlineExceeded)($|: Job (has reached|was active longer))/,
-  /^(BackoffLimitExceeded: )?the pod was stopped: DeadlineExceeded/,
-  /^a deleted pod reported BackOff: Back-off restarting/,
-];
-
-export function namesOnlyLimits(cause = ''): boolean {
-  const parts = withoutNote(cause).split('; ').filter(Boolean);
-  return parts.every((part) => part === DEADLINE_ADVICE || LIMITS.some((limit) => limit.test(part)));
+function isLimit(part: CausePart): boolean {
+  if (part.lead) return false;
+  switch (part.kind) {
+    case 'job':
+      return (
+        (isDeadline(part) || part.reason === 'BackoffLimitExceeded') &&
+        (!part.detail || hasStandardMessage(part))
+      );
+    case 'stop':
+      return isDeadline(part);
+    case 'lastEvent':
+      return part.detail.startsWith('BackOff: Back-off restarting');
+    case 'text':
+      return part.detail === DEADLINE_ADVICE;
+    case 'gone':
+    case 'deadline':
+      return true;
+    case 'exit':
+    case 'logs':
+      return false;
+  }
 }
 
-export function namesDeadline(cause = ''): boolean {
-  return cause.includes('DeadlineExceeded');
+export function namesOnlyLimits(cause: Cause = []): boolean {
+  return cause.every(isLimit);
+}
+
+export function namesDeadline(cause: Cause = []): boolean {
+  return cause.some(isDeadline);
 }

@@ -12,8 +12,10 @@ import { readTime, timeOf } from '#core/object/time-field.ts';
 import { memberAt, textMember } from '#core/object/value-at.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
+import { type Cause, causeText, type ExitPart, plainCause, RESTARTS, withAdvice, withLead } from './cause.ts';
 import { diskAdvice } from './disk-advice.ts';
 import { memoryAdvice } from './memory-advice.ts';
+import { joinLogs } from './parse-cause.ts';
 import { isStrategyPod, withoutOutcome } from './strategy-pod.ts';
 
 /** The reason why a run's pod has failed or makes no progress. */
@@ -24,12 +26,12 @@ export interface PodCause {
    */
   readonly state: 'blocked' | 'waiting' | 'failed' | 'hung' | 'lingering';
   /** Masked and shortened. */
-  readonly text: string;
+  readonly cause: Cause;
   /** The command that prints the container's log, if it has run. */
   readonly logs?: string;
-  /** The log that may say more than `text`. */
+  /** The log that may say more than `cause`. */
   readonly failedLog?: FailedLog | undefined;
-  /** When the container of a hung or lingering pod ended, or else when the pod was created. */
+  /** When the problem began at the earliest: the end of an earlier container, or else the pod's creation. */
   readonly since?: Instant | undefined;
 }
 
@@ -150,34 +152,56 @@ function terminationText(pod: KubeObject, message: string): string {
   return errorLines(whole.join('\n')).join(' ');
 }
 
+/** A container can neither crash nor fail to start before the init containers ahead of it have succeeded. */
+function afterInitContainers(pod: KubeObject, other: Instant | undefined): Pick<PodCause, 'since'> {
+  const done = containersOf(pod, 'initContainerStatuses').filter(
+    ({ ended }) => memberAt(ended, 'exitCode') === 0,
+  );
+  const since = latestOf([other, ...done.map(({ ended }) => timeOf(readTime(ended, 'finishedAt')))]);
+  return since === undefined ? {} : { since };
+}
+
+function exitCause(
+  pod: KubeObject,
+  { name, waiting, ended, end }: ReturnType<typeof containersOf>[number],
+): Cause {
+  const reason = textMember(end, 'reason') ?? 'Error';
+  const message = withoutOutcome(textMember(end, 'message') ?? '');
+  const exit: ExitPart = {
+    kind: 'exit',
+    container: name,
+    code: Number(memberAt(end, 'exitCode')),
+    reason: reason === 'Error' ? undefined : reason,
+    restart: ended ? undefined : RESTARTS[waiting ? 'waiting' : 'done'],
+    detail: terminationText(pod, message) || undefined,
+  };
+  const advice = reason === 'OOMKilled' ? memoryAdvice(pod, name) : undefined;
+  return advice === undefined ? [exit] : [exit, ...plainCause(advice)];
+}
+
 function containerCause(pod: KubeObject): PodCause | undefined {
   const containers = containersOf(pod, 'containerStatuses', 'initContainerStatuses');
   const blocked = containers.find(({ waiting }) => !PASSING.includes(textMember(waiting, 'reason') ?? ''));
   if (blocked !== undefined)
     return {
       state: 'blocked',
-      text: `container ${blocked.name} cannot start: ${reasonText(blocked.waiting)}`,
+      cause: plainCause(`container ${blocked.name} cannot start: ${reasonText(blocked.waiting)}`),
+      ...afterInitContainers(pod, timeOf(readTime(blocked.end, 'finishedAt'))),
     };
   const failed = containers.find(({ end }) => isObject(end) && end['exitCode'] !== 0);
   if (failed === undefined) return undefined;
   const { name, waiting, ended, end, restarts } = failed;
-  const reason = textMember(end, 'reason') ?? 'Error';
-  const message = withoutOutcome(textMember(end, 'message') ?? '');
-  const now = waiting ? ' and is in CrashLoopBackOff' : ' and was restarted';
-  const how = `${reason === 'Error' ? '' : ` (${reason})`}${ended ? '' : now}`;
-  const detail = terminationText(pod, message);
-  const exit = `container ${name} exited with ${memberAt(end, 'exitCode')}${how}${detail && `: ${detail}`}`;
-  const advice = reason === 'OOMKilled' ? memoryAdvice(pod, name) : undefined;
-  const text = advice === undefined ? exit : `${exit}; ${advice}`;
+  const cause = exitCause(pod, failed);
   const other = containersOf(pod, 'containerStatuses').find(({ isRunning }) => isRunning);
   const failedLog = failedLogOf(pod, name, end, ended === undefined);
   if (ended && other && restarts === 0) {
     const since = timeOf(readTime(ended, 'finishedAt')) ?? createdAt(pod);
-    const hung = `container ${other.name} is still running, but ${text}`;
-    return { state: 'hung', text: hung, since, failedLog, ...logsCommand(pod, name) };
+    const hung = withLead(`container ${other.name} is still running, but `, cause);
+    return { state: 'hung', cause: hung, since, failedLog, ...logsCommand(pod, name) };
   }
   const state = waiting && restarts >= CRASH_LOOP_RESTARTS ? 'blocked' : 'failed';
-  return { state, text, failedLog, ...logsCommand(pod, name, ended === undefined) };
+  const start = state === 'blocked' && afterInitContainers(pod, timeOf(readTime(pod.status, 'startTime')));
+  return { state, cause, ...start, failedLog, ...logsCommand(pod, name, ended === undefined) };
 }
 
 /** Diagnoses a pod that the kubelet, a drain or the scheduler has stopped. */
@@ -189,7 +213,7 @@ function stopCause({ status, metadata }: KubeObject, phase: string): PodCause | 
   if (!hasMessage && !isDisrupted && textMember(status, 'reason') !== 'Evicted') return undefined;
   const own = reasonText(status);
   const parts = hasMessage || !isDisrupted ? [own] : [own, reasonText(disruption)];
-  return { state: 'failed', text: `the pod was stopped: ${parts.filter(Boolean).join(': ')}` };
+  return { state: 'failed', cause: [{ kind: 'stop', detail: parts.filter(Boolean).join(': ') }] };
 }
 
 /** Whether the pod is pending, and no init container is running. */
@@ -206,10 +230,10 @@ function firstDetailed(events: readonly KubeObject[]): KubeObject | undefined {
 }
 
 /** Says why a pod has reached its own deadline without starting. The kubelet may have replaced the waiting state by then. */
-function obstacleBeforeDeadline(pod: KubeObject, events: readonly KubeObject[]): string | undefined {
+function obstacleBeforeDeadline(pod: KubeObject, events: readonly KubeObject[]): Cause | undefined {
   if (textMember(pod.status, 'reason') !== 'DeadlineExceeded') return undefined;
   const ofContainer = containerCause(pod);
-  if (ofContainer?.state === 'blocked') return ofContainer.text;
+  if (ofContainer?.state === 'blocked') return ofContainer.cause;
   const containers = containersOf(pod, 'containerStatuses', 'initContainerStatuses');
   if (containers.some(({ isRunning, end }) => isRunning || textMember(end, 'startedAt'))) return undefined;
   const warnings = warningsAbout(events, (name, kind) => kind === 'Pod' && name === pod.metadata.name);
@@ -218,7 +242,7 @@ function obstacleBeforeDeadline(pod: KubeObject, events: readonly KubeObject[]):
     ({ reason }) => reason !== 'DeadlineExceeded' && reason !== 'FailedScheduling',
   );
   const event = firstDetailed(onNode);
-  return event && `it had not started: ${eventText(event)}`;
+  return event && plainCause(`it had not started: ${eventText(event)}`);
 }
 
 function observedCause(pod: KubeObject, events: readonly KubeObject[]): PodCause | undefined {
@@ -227,31 +251,31 @@ function observedCause(pod: KubeObject, events: readonly KubeObject[]): PodCause
   // An eviction also kills the containers.
   const stopped = stopCause(pod, phase);
   const obstacle = obstacleBeforeDeadline(pod, events);
-  if (stopped && obstacle) return { ...stopped, text: `${stopped.text}; ${obstacle}` };
+  if (stopped && obstacle) return { ...stopped, cause: [...stopped.cause, ...obstacle] };
   const cause = stopped ?? containerCause(pod);
   if (cause !== undefined) return cause;
   const scheduled = conditionOf(pod.status, 'PodScheduled');
   if (scheduled?.['status'] === 'False' && scheduled['reason'] !== 'SchedulingGated')
-    return { state: 'waiting', text: `the pod cannot be scheduled: ${reasonText(scheduled)}` };
+    return { state: 'waiting', cause: plainCause(`the pod cannot be scheduled: ${reasonText(scheduled)}`) };
   const main = containersOf(pod, 'containerStatuses');
   const [done, running] = [main.find(({ ended }) => ended), main.find(({ isRunning }) => isRunning)];
   if (done && running) {
     const text = `container ${done.name} has finished, but container ${running.name} is still running`;
     const since = timeOf(readTime(done.ended, 'finishedAt')) ?? createdAt(pod);
-    return { state: 'lingering', text, since, ...logsCommand(pod, running.name) };
+    return { state: 'lingering', cause: plainCause(text), since, ...logsCommand(pod, running.name) };
   }
   if (!isStarting(pod)) return undefined;
   const warning = warningsAbout(events, (name, kind) => kind === 'Pod' && name === pod.metadata.name).find(
     ({ reason }) => reason !== 'FailedScheduling' || scheduled?.['status'] !== 'True',
   );
-  return warning && { state: 'waiting', text: `the pod cannot start: ${eventText(warning)}` };
+  return warning && { state: 'waiting', cause: plainCause(`the pod cannot start: ${eventText(warning)}`) };
 }
 
 /** Diagnoses a pod. Returns undefined if it has succeeded, is running normally or is starting without an error. */
 export function podCause(pod: KubeObject, events: readonly KubeObject[] = []): PodCause | undefined {
-  const cause = observedCause(pod, events);
-  const advice = cause && diskAdvice(pod, cause.text);
-  return advice ? { ...cause, text: `${cause.text.replace(/\.$/, '')}; ${excerpt(advice)}` } : cause;
+  const found = observedCause(pod, events);
+  const advice = found && diskAdvice(pod, found.cause);
+  return advice ? { ...found, cause: withAdvice(found.cause, excerpt(advice)) } : found;
 }
 
 /** Whether a container has ended for good, and another keeps the pod alive. */
@@ -306,35 +330,14 @@ export function jobCause(
       : kind === 'Job' && name === job,
   );
   const rejected = warnings.find(({ reason }) => reason === 'FailedCreate');
-  if (rejected !== undefined && pods.length === 0) return { state: 'blocked', text: eventText(rejected) };
+  if (rejected !== undefined && pods.length === 0)
+    return { state: 'blocked', cause: plainCause(eventText(rejected)) };
   const ofPods = warnings.filter(({ regarding }) => textMember(regarding as Json, 'kind') === 'Pod');
   const event = firstDetailed(ofPods);
-  return event && { state: 'failed', text: `a deleted pod reported ${eventText(event)}` };
-}
-
-/** Whether a stored cause has the exit of a container. Statuses and the run history store only its text. */
-export function namesExit(cause = ''): boolean {
-  return /\bcontainer \S+ exited with /.test(cause);
-}
-
-/** Whether a stored cause says how a pod or its container has ended, and not why it was slow to start. */
-export function namesEnd(cause = ''): boolean {
-  return namesExit(cause) || cause.includes('the pod was stopped: ');
+  return event && { state: 'failed', cause: [{ kind: 'lastEvent', detail: eventText(event) }] };
 }
 
 /** Formats a cause and its log command for a status message. */
-export function causeText({ text, logs }: Pick<PodCause, 'text' | 'logs'>): string {
-  return logs === undefined ? text : `${text}; see ${logs}`;
-}
-
-/** The inverse of `causeText`, also for a longer message that ends with a cause. */
-export function splitLogs(message: string): Pick<PodCause, 'text' | 'logs'> {
-  const [, text, logs] =
-    /^(.*); see (kubectl logs -n [\w.-]+ [\w.-]+ -c [\w-]+(?: --previous)?)$/s.exec(message) ?? [];
-  return text === undefined || logs === undefined ? { text: message } : { text, logs };
-}
-
-/** Drops the parts of a cause that differ between retries: pod names, counts, and the stage of an image pull. */
-export function normalizedCause(cause: string): string {
-  return cause.replace(/(ErrImagePull|ImagePullBackOff).*|-[a-z0-9]{5}\b|\d+/g, '');
+export function podCauseText({ cause, logs }: PodCause): string {
+  return joinLogs({ text: causeText(cause), logs });
 }

@@ -5,13 +5,14 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { textMember } from '#core/object/value-at.ts';
 import { countWithNoun } from '#core/text/plural.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
 import type { PodCause } from '#kubernetes/pods/pod-cause.ts';
 import type { JobEvaluation, Requeue } from './evaluation.ts';
 import { type JobSpec, readJobSpec } from './job-spec.ts';
 import { readBackoff } from './pods/backoff.ts';
 
 export function causeFacts(cause: PodCause | undefined): readonly OrderFact[] {
-  return [...fact('cause', cause?.text), ...fact('logs', cause?.logs)];
+  return [...fact('cause', causeText(cause?.cause)), ...fact('logs', cause?.logs)];
 }
 
 function numberIn(status: JsonObject, key: string): number {

@@ -10,6 +10,7 @@ import { instant } from '#core/time/instant.ts';
 import { diagnoseJob, isJobStalled } from '#kubernetes/api/job-trouble.ts';
 import { MANAGED_BY, managerWarnings } from '#kubernetes/api/managed-by.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
 import { jobCause } from '#kubernetes/pods/pod-cause.ts';
 import { validateJob } from './check.ts';
 import { evaluateJob } from './evaluate.ts';
@@ -96,7 +97,7 @@ export function planJob(
       ? diagnoseJob(job, pods, live)
       : undefined;
   // A restarted container can be ready again when the Job reaches its limit.
-  const findCause = () => (cause ?? jobCause(job.metadata.name, pods, []))?.text;
+  const findCause = () => causeText((cause ?? jobCause(job.metadata.name, pods, []))?.cause);
   const evaluation = evaluateJob({ job, pods, now, findCause });
   return {
     type: JOB,

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { errorLines } from '#core/mask/error-lines.ts';
 import { storedLines } from '#core/mask/log-text.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
 import { podCause } from '#kubernetes/pods/pod-cause.ts';
 
 const read = (file: string) => readFileSync(`test/fixtures/failure-logs/${file}`, 'utf8');
@@ -38,7 +39,7 @@ test.each(programs.filter(({ name }) => name !== 'node-axios'))(
 test.each(programs.filter(({ secrets }) => secrets.length > 0))(
   'neither the log of $name nor its termination message gives a credential',
   ({ log, secrets }) => {
-    const shown = [...errorLines(log), podCause(podWith(log)).text].join('\n');
+    const shown = [...errorLines(log), causeText(podCause(podWith(log)).cause)].join('\n');
     for (const secret of secrets) {
       expect(log).toContain(secret);
       expect(shown).not.toContain(secret);

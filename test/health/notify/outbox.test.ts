@@ -5,6 +5,7 @@ import type { View } from '#health/notify/alerts.ts';
 import { toHealthObservations } from '#health/notify/observation.ts';
 import { planOutbox, type SinkPolicy, type SinkState } from '#health/notify/outbox.ts';
 import { type ScheduleHealth, STATE_BY_REASON } from '#health/status/health.ts';
+import { plainCause } from '#kubernetes/pods/cause.ts';
 import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 
 const START = 1_800_000_000;
@@ -22,7 +23,7 @@ function row(
     state: STATE_BY_REASON[known],
     reason: known,
     message: 'a message',
-    cause: 'a cause',
+    cause: plainCause('a cause'),
     next: undefined,
     metadata: { name, labels: { team }, annotations: { 'minutehand.dev/mute': mute } },
   };
@@ -157,7 +158,7 @@ test('an alert that was missed while the sink was down keeps its cause', () => {
   const tick = sink();
   tick(0, [row('RunFailed')], { isDown: true });
   expect(tick(1, []).message?.events).toMatchObject([
-    { status: 'deleted', reason: 'RunFailed', cause: 'a cause' },
+    { status: 'deleted', reason: 'RunFailed', cause: plainCause('a cause') },
   ]);
 });
 
@@ -172,9 +173,9 @@ test('alerts that began at different times share one reminder', () => {
 });
 
 test.each([
-  ['Succeeded', { health: 'failing', reason: 'WriteRejected', cause: 'exceeded quota' }],
-  ['SlotNotStarted', { health: 'overdue', reason: 'SlotNotStarted', cause: 'exceeded quota' }],
-  ['Suspended', { health: 'suspended', cause: 'a cause' }],
+  ['Succeeded', { health: 'failing', reason: 'WriteRejected', cause: plainCause('exceeded quota') }],
+  ['SlotNotStarted', { health: 'overdue', reason: 'SlotNotStarted', cause: plainCause('exceeded quota') }],
+  ['Suspended', { health: 'suspended', cause: plainCause('a cause') }],
 ])(
   'a rejected write gives the expected alert state for a schedule with the reason %s',
   (reason, expected) => {

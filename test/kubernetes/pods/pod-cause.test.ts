@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { causeText } from '#kubernetes/pods/cause.ts';
 import { jobCause } from '#kubernetes/pods/pod-cause.ts';
 
 const pod = (status: object, name = 'dump-1-abcde') => ({
@@ -154,5 +155,7 @@ test.each([
   ],
 ])('jobCause diagnoses %s', (_name, pods, events, cause) => {
   const found = jobCause('dump-1', pods, events);
-  expect(found && { ...found, failedLog: undefined }).toEqual(cause);
+  expect(found && { ...found, cause: undefined, text: causeText(found.cause), failedLog: undefined }).toEqual(
+    cause,
+  );
 });

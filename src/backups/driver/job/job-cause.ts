@@ -12,8 +12,11 @@ import {
   isJobStalled,
   warningEventReads,
 } from '#kubernetes/api/job-trouble.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
 import { DEADLINE_ADVICE } from '#kubernetes/pods/limit-causes.ts';
-import { causeText, normalizedCause, splitLogs } from '#kubernetes/pods/pod-cause.ts';
+import { joinLogs, parseCause, splitLogs } from '#kubernetes/pods/parse-cause.ts';
+import { podCauseText } from '#kubernetes/pods/pod-cause.ts';
+import { causeKey } from '#kubernetes/pods/same-cause.ts';
 import { isTerminating } from './job-state.ts';
 import { failureOf, ownPods, podsOf } from './pod-reports.ts';
 import { hasWorkClaim, releaseClaimSteps } from './work-volume.ts';
@@ -51,19 +54,19 @@ export function currentCause(
   if (pods === undefined) return stored;
   const cause = diagnoseJob(job, pods, live);
   if (cause === undefined) return pods.some(hasRunningContainer) ? undefined : stored;
-  return stored && normalizedCause(stored) === normalizedCause(causeText(cause)) ? stored : causeText(cause);
+  return stored && causeKey(parseCause(stored)) === causeKey(cause.cause) ? stored : podCauseText(cause);
 }
 
 /** Describes a failed Job. If its pods are gone, it uses the stored cause and events. */
 export function failureCause(job: KubeObject, stored: string | undefined, live: Live): string {
   const pods = readJobPods(job, live) ?? [];
-  const known = stored ?? (pods.length === 0 ? diagnoseJob(job, pods, live)?.text : undefined);
+  const known = stored ?? (pods.length === 0 ? causeText(diagnoseJob(job, pods, live)?.cause) : undefined);
   const { text, ...log } = splitLogs(failureOf(pods, job, known));
   // More time does not help a pod that could not start.
   const wasTooSlow = known === undefined && conditionOf(job.status, 'Failed')?.reason === 'DeadlineExceeded';
   const cause = wasTooSlow ? `${text}; ${DEADLINE_ADVICE}` : text;
   // The log is deleted with the claim.
-  return hasWorkClaim(job) ? cause : causeText({ ...log, text: cause });
+  return hasWorkClaim(job) ? cause : joinLogs({ ...log, text: cause });
 }
 
 /** A failed Job whose pods could not be read stays for now, because only they have the cause. */

@@ -13,7 +13,9 @@ import { parseJson } from '#core/object/parse-json.ts';
 import { memberAt, textMember, valueAt } from '#core/object/value-at.ts';
 import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { POD } from '#kubernetes/api/resources.ts';
-import { causeText, excerpt, podCause, splitLogs } from '#kubernetes/pods/pod-cause.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
+import { joinLogs, splitLogs } from '#kubernetes/pods/parse-cause.ts';
+import { excerpt, podCause } from '#kubernetes/pods/pod-cause.ts';
 import { hasScript } from './pod-settings.ts';
 
 /** The kubelet truncates termination messages to this length. */
@@ -157,13 +159,13 @@ export function failureOf(pods: readonly KubeObject[], job: KubeObject, known?: 
   const found = ownPods(pods, job).flatMap((pod) => podCause(pod) ?? []);
   // A deadline deletes the last pod, so its log is gone too.
   const isLost = known && (found.length === 0 || condition?.reason === 'DeadlineExceeded');
-  const texts = [...found.map(({ text }) => text), ...(isLost ? [splitLogs(known).text] : [])];
+  const texts = [...found.map(({ cause }) => causeText(cause)), ...(isLost ? [splitLogs(known).text] : [])];
   const detail = [...new Set(texts)].slice(0, MAX_CAUSES).join(' Then ') || textMember(condition, 'message');
   // The driver's own failure policy adds nothing to the cause that a container has reported.
   const isExplained = condition?.reason === 'PodFailurePolicy' && found.length > 0;
   const reason = isExplained ? undefined : textMember(condition, 'reason');
   const text = [reason, detail].filter(Boolean).join(': ') || `Job ${job.metadata.name} failed`;
-  return causeText({ ...found.findLast(({ logs }) => logs), text });
+  return joinLogs({ text, logs: found.findLast(({ logs }) => logs)?.logs });
 }
 
 /** Whether the pod of an attempt was deleted, and its report with it. */

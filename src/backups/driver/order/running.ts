@@ -28,7 +28,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { formatIfSet, type Instant, instant } from '#core/time/instant.ts';
 import { jobPhase, malformedJobStatus } from '#kubernetes/api/job-phase.ts';
 import { isJobStalled } from '#kubernetes/api/job-trouble.ts';
-import { causeText, splitLogs } from '#kubernetes/pods/pod-cause.ts';
+import { joinLogs, splitLogs } from '#kubernetes/pods/parse-cause.ts';
 import type { Order } from './order.ts';
 import { eventOf, orderPlan, planFailure, planUnreadable } from './order-plan.ts';
 import {
@@ -244,7 +244,7 @@ function failureText(running: RunningOrder, input: OrderInput, outcome: RestoreO
   if (backup !== undefined || !wasInterrupted(knownPods(running, input), job)) return message;
   const cause = splitLogs(message);
   const text = `${cause.text}; the restore was interrupted, so the target may have been changed`;
-  return causeText({ ...cause, text });
+  return joinLogs({ ...cause, text });
 }
 
 function planFailedJob(running: RunningOrder, end: RestoreEnd, input: OrderInput): OrderPlan {

@@ -27,7 +27,8 @@ import type { Instant } from '#core/time/instant.ts';
 import { spanText } from '#core/time/span-text.ts';
 import { HOUR } from '#core/time/units.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
-import { namesExit, splitLogs } from '#kubernetes/pods/pod-cause.ts';
+import { hasPart } from '#kubernetes/pods/cause.ts';
+import { parseCause, splitLogs } from '#kubernetes/pods/parse-cause.ts';
 
 interface Holder {
   /** A BackupJob, or the Backup under test. */
@@ -65,7 +66,8 @@ function hasEnded(job: KubeObject): boolean {
 function unlessUnstarted(holder: Holder, job: KubeObject | undefined, input: OrderInput): Holder | undefined {
   const { since, cause } = holder;
   const arePodsRead = job !== undefined && readJobPods(job, input.live) !== undefined;
-  const wasWaiting = cause !== undefined && !namesExit(cause) && !memberAt(job?.status, 'ready');
+  const wasWaiting =
+    cause !== undefined && !hasPart(parseCause(cause), 'exit') && !memberAt(job?.status, 'ready');
   const storedWait = wasWaiting ? since : undefined;
   const wait = arePodsRead ? waitingSince(job, input) : storedWait;
   if (wait === undefined) return holder;

@@ -2,6 +2,7 @@ import { verificationText } from '#core/kind/restore-evidence.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { ScheduleHealth } from '#health/status/health.ts';
 import { furtherWarnings } from '#health/status/health.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
 import { LABELLED_INDENT, labelled } from '#render/plan/schedule-text.ts';
 import { quotedLogLines } from '#render/text/log-lines.ts';
 import { maskedText } from '#render/text/masked-text.ts';
@@ -22,7 +23,7 @@ export function healthSectionText(health: ScheduleHealth, now: Instant, options:
     text ? [labelled(label, maskedText(text), { ...options, width })] : [];
   return [
     headline(health, options),
-    ...line('cause', cause),
+    ...line('cause', causeText(cause)),
     ...quotedLogLines(health.logTail, LABELLED_INDENT, options.width),
     // A command must stay on one line.
     ...line('logs', logs, Infinity),

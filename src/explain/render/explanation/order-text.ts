@@ -4,7 +4,8 @@ import type { LogTail } from '#core/model/container-log.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
 import { recordedState } from '#explain/explanation/recorded-state.ts';
-import { splitLogs } from '#kubernetes/pods/pod-cause.ts';
+import { type Cause, causeText } from '#kubernetes/pods/cause.ts';
+import { splitLogs } from '#kubernetes/pods/parse-cause.ts';
 import { LABELLED_INDENT, labelled } from '#render/plan/schedule-text.ts';
 import { orderStateWord } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
@@ -14,7 +15,7 @@ import type { TextOptions } from '#render/text/palette.ts';
 
 interface OrderTextOptions extends TextOptions {
   /** The cause that the schedule's health has already given. */
-  readonly statedCause?: string | undefined;
+  readonly statedCause?: Cause | undefined;
 }
 
 function messageFacts(
@@ -24,7 +25,7 @@ function messageFacts(
 ): readonly OrderFact[] {
   if (!message) return [];
   const { text, logs } = splitLogs(message);
-  if (statedCause && text.endsWith(statedCause)) return [];
+  if (statedCause && text.endsWith(causeText(statedCause))) return [];
   return [{ label, text }, ...fact('logs', logs)];
 }
 

@@ -65,6 +65,8 @@ export function alertmanagerRequest(notification: Notification, base: string, cl
         reason,
         note,
         logs: logs ?? undefined,
+        logsWarning: document.logsWarning,
+        rerun: document.rerun,
         ended: endedAt === undefined ? undefined : status,
       },
       startsAt: time(startsAt),

@@ -3,13 +3,12 @@ import { grouped } from '#core/text/plural.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { AlertEvent } from '#health/notify/event.ts';
 import { furtherWarnings } from '#health/status/health.ts';
+import { type ChatEvent, chatEvent } from './chat-event.ts';
 import { type Entry, entriesOf } from './entries.ts';
 import { entryText, type Quote } from './entry-text.ts';
 import { isRecovery, markOf, marksOf, titleMark } from './marks.ts';
 import {
   alertSubjectText,
-  type EventDocument,
-  eventDocument,
   jsonRequest,
   type Notification,
   type SinkRequest,
@@ -30,6 +29,8 @@ const ENTRY_TEXT_BYTES = 1200;
 const GOOGLE_CHAT_PATH = /\/v1\/spaces\/[^/]+\/messages$/;
 
 interface ShownEntry {
+  readonly whole: Entry;
+  /** Its events whose names fit. */
   readonly named: Entry;
   readonly optional: readonly string[];
   text: string;
@@ -37,7 +38,7 @@ interface ShownEntry {
 
 interface ChatBody {
   readonly lines: readonly string[];
-  /** The events for which the message has no room. */
+  /** The events of the entries for which the message has no room. A later message has them. */
   readonly unnamed: readonly AlertEvent[];
 }
 
@@ -76,7 +77,7 @@ function addOptionalParts(shown: readonly ShownEntry[], spareBytes: number): voi
 
 /** Returns the entries that fit with their errors. An entry is shortened only if it exceeds a whole message. */
 function shownEntries(
-  events: readonly EventDocument[],
+  events: readonly ChatEvent[],
   quote: Quote,
   bytes: number,
   { isBrief, isMixed }: Readonly<Record<'isBrief' | 'isMixed', boolean>>,
@@ -91,17 +92,17 @@ function shownEntries(
     const text = isBrief ? start : extended(start, essential, bytes);
     if (shown.length > 0 && sizeOf(text) > left) continue;
     left -= sizeOf(text);
-    shown.push({ named, optional, text });
+    shown.push({ whole, named, optional, text });
   }
   if (!isBrief) addOptionalParts(shown, left);
   return shown;
 }
 
 /** A cause often has an error and then its remedy. It stays whole if the entry still fits into the shortest message. */
-function chatDocument(event: AlertEvent, quote: Quote): EventDocument {
-  const whole = eventDocument(event, LONG_TEXT);
+function chatDocument(event: AlertEvent, quote: Quote): ChatEvent {
+  const whole = chatEvent(event, LONG_TEXT);
   const texts = [whole.message, whole.cause, ...furtherWarnings(whole)];
-  return sizeOf(quote(texts.join(''))) <= ENTRY_TEXT_BYTES ? whole : eventDocument(event);
+  return sizeOf(quote(texts.join(''))) <= ENTRY_TEXT_BYTES ? whole : chatEvent(event);
 }
 
 function gapLines(gaps: readonly Period[], quote: Quote): readonly string[] {
@@ -123,9 +124,9 @@ function chatBody(notification: Notification, quote: Quote, bytes: number): Chat
   // The title's mark is enough if it applies to every entry.
   const isMixed = marksOf(notification).length > 1;
   const shown = shownEntries([...remaining.keys()], quote, left, { isBrief, isMixed });
-  for (const document of shown.flatMap(({ named }) => named)) remaining.delete(document);
+  for (const document of shown.flatMap(({ whole }) => whole)) remaining.delete(document);
   const lines = [...opening, ...shown.map(({ text }) => text)];
-  const omitted = remaining.size;
+  const omitted = events.length - shown.flatMap(({ named }) => named).length;
   if (omitted > 0) lines.push(`${grouped(omitted)} more are not shown.`);
   if (untracked > 0) lines.push(`${untrackedText(untracked)}.`);
   if (omitted + untracked > 0) lines.push(`For the full list, run ${quote('minutehand status -A')}.`);

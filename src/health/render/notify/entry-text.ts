@@ -1,13 +1,15 @@
 /** Words one entry of a chat message. */
 
 import { grouped } from '#core/text/plural.ts';
-import { shell } from '#core/text/shell-quote.ts';
 import { parseInstant } from '#core/time/instant.ts';
 import { spanText } from '#core/time/span-text.ts';
 import { type AlertEndReason, FLAPPING_SECONDS } from '#health/notify/alerts.ts';
 import { isPause } from '#health/notify/pauses.ts';
 import { furtherWarnings } from '#health/status/health.ts';
-import { type Entry, hasOnlyExitCode } from './entries.ts';
+import { commonText } from '#kubernetes/pods/same-cause.ts';
+import type { ChatEvent } from './chat-event.ts';
+import { anyCommand, latestLogCommand, muteCommand, rerunCommand, type Subject } from './commands.ts';
+import type { Entry } from './entries.ts';
 import { alertSubjectText, type EventDocument } from './notification.ts';
 
 const ENDINGS: Readonly<Record<AlertEndReason, string>> = {
@@ -28,13 +30,6 @@ const GROUP_ENDINGS: Readonly<Record<AlertEndReason, string>> = {
   unknown: 'show no problem now, but their kinds record no outcomes',
 };
 
-/** For these reasons, the message says only that runs fail, and the cause says why. */
-const EXPLAINED_BY_CAUSE: readonly string[] = ['RunFailed', 'FailingIntermittently', 'PodCannotStart'];
-/** The Job controller gives nearly every failure this reason. */
-export const USUAL_JOB_REASON = /^BackoffLimitExceeded[:;] /;
-/** An exit without a reason of its own, such as OOMKilled. */
-const PLAIN_EXIT = /^(container \S+ exited with \d+)(?:: (.+))?$/;
-
 export type Quote = (text: string) => string;
 
 export interface EntryText {
@@ -46,23 +41,9 @@ export interface EntryText {
   readonly optional: readonly string[];
 }
 
-interface Details {
-  readonly error: string | null;
-  readonly cause?: string | undefined;
-  readonly logLines: readonly string[];
-  /** Says how the run failed, or how often. */
-  readonly context?: string;
-}
-
 /** Excluded slots pause a schedule too, so "suspended" would not always be true. */
 function stateText(health: EventDocument['health']): string {
   return isPause({ health }) ? 'paused' : health;
-}
-
-/** The next slot of a backup may be a day away. */
-function retryCommand({ kind, name, namespace, reason, endedAt }: EventDocument): string | undefined {
-  const isFailedBackup = kind === 'Plan' && reason === 'RunFailed' && endedAt === null;
-  return isFailedBackup ? shell`minutehand run plan/${name} -n ${namespace}` : undefined;
 }
 
 /** The whole minutes for which an ended alert's problem lasted. A flapping one has been healthy for a while. */
@@ -78,23 +59,12 @@ function durationsText(events: Entry): string {
   return [...new Set(ends)].join(' to ');
 }
 
-function headline(event: EventDocument): string {
+function headline(event: ChatEvent): string {
   const { status, health, reason, since, missed } = event;
   if (status === 'firing') return `is ${stateText(health)}`;
   if (status === 'reminder') return `has been ${health} since ${since}`;
   const delay = missed ? '; this could not be sent earlier' : '';
   return `${ENDINGS[status]}; it was ${health} (${reason}) for ${durationsText([event])}, from ${since}${delay}`;
-}
-
-function detailsOf(event: EventDocument): Details {
-  const { reason, message, logTail = [] } = event;
-  const cause = event.cause?.replace(USUAL_JOB_REASON, '');
-  if (!cause || !message || !EXPLAINED_BY_CAUSE.includes(reason))
-    return { error: message, cause, logLines: logTail };
-  const [, exit, reported] = PLAIN_EXIT.exec(cause) ?? [];
-  const [error, ...logLines] = reported ? [reported, ...logTail] : logTail;
-  if (!exit || !error) return { error: cause, logLines: logTail, context: message };
-  return { error, logLines, context: `${exit}; ${message}` };
 }
 
 function headOf(events: Entry, named: Entry, quote: Quote): string {
@@ -106,56 +76,87 @@ function headOf(events: Entry, named: Entry, quote: Quote): string {
   if (status === 'recovered') return `${count} recovered after ${durationsText(events)}: ${names}`;
   if (status !== 'firing' && status !== 'reminder') return `${count} ${GROUP_ENDINGS[status]}: ${names}`;
   const state = status === 'firing' ? stateText(health) : `still ${health}`;
-  return `${count} are ${state}${hasOnlyExitCode(first) ? ', and only their logs say why' : ''}: ${names}`;
+  return `${count} are ${state}${first.hasOnlyExitCode ? ', and only their logs say why' : ''}: ${names}`;
 }
 
-/** A larger group may have no room for each job's command, so it also gets one that works for all. */
-const MAX_LOG_COMMANDS = 3;
+/** A larger group gets one command that works for all of its jobs. */
+const MAX_COMMANDS = 3;
 
-/** The next failure usually deletes the pod that an alert names. */
-function latestLogCommand({ kind, name, namespace }: EventDocument): string | undefined {
-  const hasCommand = kind === 'CronJob' || kind === 'Plan';
-  return hasCommand ? shell`minutehand logs ${kind.toLowerCase()}/${name} -n ${namespace}` : undefined;
+/** Returns the line with a label and a text, or nothing without a text. */
+type Line = (label: string, text: string | null | undefined) => readonly string[];
+
+/** What holds for each of the events, if they all have such a text. */
+function shared(events: Entry, textOf: (event: ChatEvent) => string | null | undefined): string | undefined {
+  const texts = events.flatMap((event) => textOf(event) ?? []);
+  return texts.length === events.length ? commonText(texts) : undefined;
 }
 
-function anyLogCommand(events: Entry): string | undefined {
+function commandsOf(events: Entry, command: (subject: Subject) => string | undefined): readonly string[] {
+  if (events.length <= MAX_COMMANDS) return events.flatMap((event) => command(event) ?? []);
+  return [anyCommand(events, command) ?? []].flat();
+}
+
+/** A note that all jobs have is essential. Other notes name their job, and get the space that is left. */
+function noteLines(events: Entry, named: Entry, line: Line, quote: Quote) {
+  const [{ note }] = events;
+  if (events.every((event) => event.note === note)) return { common: line('Note:', note), own: [] };
+  const own = named.flatMap((event) => line(`Note for ${quote(alertSubjectText(event))}:`, event.note));
+  return { common: [], own };
+}
+
+/** The commands are essential if nothing else explains the failure, or if they stand for several jobs. */
+function logLines(events: Entry, named: Entry, line: Line): Omit<EntryText, 'head'> {
+  const [first] = events;
+  const withWarning = (lines: readonly string[], warning: string | undefined): readonly string[] =>
+    lines.map((text) => (warning === undefined ? text : `${text} ${warning}`));
+  const own = named.flatMap(({ logs, logsWarning }) => withWarning(line('Log:', logs), logsWarning));
   const withLogs = events.filter(({ logs }) => logs !== null);
-  if (withLogs.length <= MAX_LOG_COMMANDS) return undefined;
-  const shared = (field: 'kind' | 'namespace'): string | undefined =>
-    withLogs.every((event) => event[field] === withLogs[0]?.[field]) ? withLogs[0]?.[field] : undefined;
-  const kind = shared('kind')?.toLowerCase() ?? 'KIND';
-  return shell`minutehand logs ${kind}/NAME -n ${shared('namespace') ?? 'NAMESPACE'}`;
+  const forAll = withLogs.length > MAX_COMMANDS ? anyCommand(withLogs, latestLogCommand) : undefined;
+  if (forAll !== undefined) {
+    const warning = withLogs.find(({ logsWarning }) => logsWarning)?.logsWarning;
+    const optional = own.slice(0, first.hasOnlyExitCode ? undefined : 1);
+    return { essential: withWarning(line('Logs:', forAll), warning), optional };
+  }
+  if (events.length > 1) return { essential: own.slice(0, MAX_COMMANDS), optional: own.slice(MAX_COMMANDS) };
+  if (!first.hasOnlyExitCode) return { essential: [], optional: own };
+  // The next failure usually deletes the pod that the alert names.
+  return { essential: own, optional: line('Latest log:', latestLogCommand(first)) };
 }
 
 /** @param named the events of the entry whose names fit */
 export function entryText(events: Entry, named: Entry, quote: Quote): EntryText {
   const [event] = events;
-  const { error, cause, logLines, context } = detailsOf(event);
-  const part = (prefix: string, text: string | null | undefined): string[] =>
-    text ? [prefix + quote(text)] : [];
-  const line = (label: string, text: string | null | undefined): string[] => part(`\n    ${label} `, text);
+  const line: Line = (label, text) => (text ? [`\n    ${label} ${quote(text)}`] : []);
   const isSingle = events.length === 1;
-  const isUnexplained = hasOnlyExitCode(event);
-  const sharedCause = isUnexplained ? [] : line('Cause:', cause ?? error);
-  const problem = isSingle ? [...part(': ', error), ...line('Cause:', cause)] : sharedCause;
-  const anyLog = line('Logs:', anyLogCommand(events));
-  const ownLogs = named.flatMap(({ logs }) => line('Log:', logs));
-  const needsOwnLogs = anyLog.length === 0 && (isUnexplained || !isSingle);
-  const isFlapping = event.flapping && event.endedAt === null;
+  const problem = isSingle
+    ? [...(event.error ? [`: ${quote(event.error)}`] : []), ...line('Cause:', event.explanation)]
+    : line(
+        'Cause:',
+        shared(events, (one) => (one.hasOnlyExitCode ? null : (one.explanation ?? one.error))),
+      );
+  const notes = noteLines(events, named, line, quote);
+  const logs = logLines(events, named, line);
+  const isFlapping = events.every(({ flapping, endedAt }) => flapping && endedAt === null);
   return {
     head: headOf(events, named, quote),
     essential: [
       ...problem,
-      ...line('Note:', event.endedAt === null ? event.note : undefined),
+      ...notes.common,
       ...furtherWarnings(event).flatMap((warning) => line('Warning:', warning)),
-      ...(needsOwnLogs ? ownLogs : anyLog),
+      ...logs.essential,
     ],
     optional: [
-      ...logLines.flatMap((text) => line('|', text)),
-      ...line('Retry:', retryCommand(event)),
-      ...(isSingle && isUnexplained ? line('Latest log:', latestLogCommand(event)) : []),
-      ...(isSingle ? line('Detail:', context) : []),
-      ...(needsOwnLogs ? [] : ownLogs.slice(0, isUnexplained ? undefined : 1)),
+      ...event.logLines.flatMap((_, index) =>
+        line(
+          '|',
+          shared(events, (one) => one.logLines[index]),
+        ),
+      ),
+      ...commandsOf(events, rerunCommand).flatMap((command) => line('Rerun:', command)),
+      ...commandsOf(events, muteCommand).flatMap((command) => line('Mute:', command)),
+      ...notes.own,
+      ...logs.optional,
+      ...(isSingle ? line('Detail:', event.detail) : []),
       ...(isFlapping ? ['\n    It is flapping, and recovers once it has been healthy for an hour.'] : []),
     ],
   };

@@ -7,9 +7,11 @@ import { spanText } from '#core/time/span-text.ts';
 import type { AlertEvent } from '#health/notify/event.ts';
 import type { NotificationMessage } from '#health/notify/outbox.ts';
 import { isPause } from '#health/notify/pauses.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { escapedLogLines } from '#render/text/log-lines.ts';
 import { maskedText } from '#render/text/masked-text.ts';
+import { rerunCommand } from './commands.ts';
 import { inert, MAX_TEXT } from './inert.ts';
 import { noteText } from './note-text.ts';
 
@@ -42,13 +44,20 @@ export function jsonRequest(url: string, body: unknown): SinkRequest {
 
 /** With more, one entry could exceed the shortest limit of a chat service. */
 const MAX_WARNINGS = 2;
+const SHORT_LIVED_LOG = 'With restartPolicy: OnFailure, the log is deleted when the Job runs out of retries.';
+
+/** Masks, shortens and escapes a text from a watched object. */
+export function proseText(text: string, maxLength = MAX_TEXT): string {
+  return inert(maskedText(text), maxLength);
+}
 
 /** An event with masked, shortened and escaped texts. Every format is built from it. */
 export function eventDocument(event: AlertEvent, maxLength = MAX_TEXT) {
   const { status, key, health, reason, message, cause, logs, since, endedAt, flapping, missed } = event;
   // Masking would mistake generated names for secrets.
   const name = (text: string): string => inert(escapeText(text));
-  const prose = (text: string): string => inert(maskedText(text), maxLength);
+  const prose = (text: string): string => proseText(text, maxLength);
+  const rerun = rerunCommand({ ...key, status, reason });
   const logTail = escapedLogLines(event.logTail).map((line) => inert(line));
   const warnings = (event.warnings ?? []).slice(0, MAX_WARNINGS).map(prose);
   return {
@@ -60,10 +69,12 @@ export function eventDocument(event: AlertEvent, maxLength = MAX_TEXT) {
     health,
     reason: name(reason),
     message: message === undefined ? null : prose(message),
-    cause: cause === undefined ? null : prose(cause),
+    cause: cause === undefined ? null : prose(causeText(cause)),
     ...(warnings.length > 0 && { warnings }),
     ...(event.note !== undefined && { note: noteText(event.note) }),
     logs: logs === undefined ? null : name(logs),
+    ...(logs !== undefined && event.isLogShortLived && { logsWarning: SHORT_LIVED_LOG }),
+    ...(rerun !== undefined && { rerun: name(rerun) }),
     ...(logTail.length > 0 && { logTail }),
     since: formatInstant(since),
     endedAt: endedAt === undefined ? null : formatInstant(endedAt),

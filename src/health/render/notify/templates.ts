@@ -77,7 +77,14 @@ export function templateVariables(notification: Notification, { maxLength }: Bod
   const lines = plainBody(notification, maxLength).lines.flatMap((entry) => entry.split('\n'));
   const shard = document.shard && { ...document.shard };
   // A template fails on an undefined variable, so every event has every field.
-  const events = document.events.map((event) => ({ logTail: [], warnings: [], note: '', ...event }));
+  const events = document.events.map((event) => ({
+    logTail: [],
+    warnings: [],
+    note: '',
+    rerun: '',
+    logsWarning: '',
+    ...event,
+  }));
   return { ...document, shard, events, mark: titleMark(notification), lines, text: lines.join('\n') };
 }
 

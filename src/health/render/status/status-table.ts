@@ -16,6 +16,7 @@ import {
   type ScheduleHealth,
 } from '#health/status/health.ts';
 import type { HealthReport } from '#health/status/status-document.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
 import { codeBlock, codeSpan } from '#render/markdown/code.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { table as markdownTable } from '#render/markdown/table.ts';
@@ -129,8 +130,11 @@ function historyNotes(
 }
 
 /** Safe for a terminal. */
-export function escapedCauseAndLogs({ cause, logs }: ScheduleHealth): Pick<ScheduleHealth, 'cause' | 'logs'> {
-  return { cause: cause && maskedText(cause), logs: logs && escapeText(logs) };
+export function escapedCauseAndLogs({
+  cause,
+  logs,
+}: ScheduleHealth): Record<'cause' | 'logs', string | undefined> {
+  return { cause: cause && maskedText(causeText(cause)), logs: logs && escapeText(logs) };
 }
 
 export function healthSummary({ rows, complete }: Omit<HealthReport, 'now'>): string {

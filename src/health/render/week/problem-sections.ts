@@ -10,12 +10,13 @@
 import { secondsOf } from '#core/model/period.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/time/span-text.ts';
-import { isBareExit } from '#health/render/notify/entries.ts';
 import type { Quote } from '#health/render/notify/entry-text.ts';
 import { hasLostOrStuck, totalHarm } from '#health/week/incidents.ts';
 import { groupIncidents, type Outage, type ScheduleIncident } from '#health/week/outages.ts';
 import type { ScheduleWeek } from '#health/week/schedule-week.ts';
 import type { Week } from '#health/week/week.ts';
+import { type Cause, isBareExit, withoutUsualReason } from '#kubernetes/pods/cause.ts';
+import { causeKey, commonText } from '#kubernetes/pods/same-cause.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { type Line, linePerItem, type Section } from './fit-sections.ts';
 import {
@@ -49,9 +50,10 @@ function openProblemLine(schedule: ScheduleWeek, quote: Quote): Line {
   const { health, problem, counts, causes } = schedule;
   const facts = [`${health} now`, ...harmFacts(counts), `${grouped(counts.succeeded)} succeeded`];
   const current = [problem?.message, briefCause(problem?.cause)].filter(Boolean).join(': ');
-  const isCurrentCause = (cause: string): boolean =>
-    problem?.cause !== undefined && cause.includes(problem.cause);
-  const earlierCauses = (all: readonly string[]): readonly (string | undefined)[] =>
+  const isCurrentCause = (cause: Cause): boolean =>
+    problem?.cause !== undefined &&
+    causeKey(withoutUsualReason(cause)) === causeKey(withoutUsualReason(problem.cause));
+  const earlierCauses = (all: readonly Cause[]): readonly (string | undefined)[] =>
     all.filter((cause) => !isCurrentCause(cause)).map(briefCause);
   return [
     `${nameOf(schedule, quote)}: ${facts.join(', ')}`,
@@ -78,8 +80,15 @@ function periodText({ from, to }: Outage): string {
   return `from ${dayAndClockOf(from)} to ${dayAndClockOf(to)}`;
 }
 
+function outageCauseLines({ mainCauses = [], incidents }: Outage, quote: Quote): readonly string[] {
+  // Unrelated failures share a cause that has only an exit code, so it does not explain an outage.
+  if (isBareExit(mainCauses[0])) return [];
+  const label = mainCauses.length === incidents.length ? 'Cause' : 'Most common cause';
+  return detailLines(label, [commonText(mainCauses.flatMap((cause) => briefCause(cause) ?? []))], quote);
+}
+
 function outageLine(outage: Outage, quote: Quote): Line {
-  const { isGap, cause, incidents } = outage;
+  const { isGap, incidents } = outage;
   const period = periodText(outage);
   const head = isGap
     ? `Nothing was watched for ${spanText(secondsOf(outage))}, ${period}`
@@ -90,8 +99,7 @@ function outageLine(outage: Outage, quote: Quote): Line {
   return [
     `${head}: ${harmFacts(totalHarm(incidents)).join(', ')} in ${plural(affected.length, 'schedule')}`,
     `\n    ${names}`,
-    // Unrelated failures share a cause that has only an exit code, so it does not explain an outage.
-    ...detailLines('Cause', isBareExit(cause) ? [] : [briefCause(cause)], quote),
+    ...outageCauseLines(outage, quote),
   ];
 }
 

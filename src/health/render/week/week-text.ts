@@ -20,7 +20,7 @@ import { hasProblem, hasRecentTick, isIncomplete, lateInstallTime, type Week } f
 import { escapeText } from '#render/text/escape-text.ts';
 import { fitSections, type Line, linePerItem, type Section } from './fit-sections.ts';
 import { problemSections } from './problem-sections.ts';
-import { counted, dayAndClockOf, dayOf, detailLines, firstFew, nameOf } from './words.ts';
+import { briefCause, counted, dayAndClockOf, dayOf, detailLines, firstFew, nameOf } from './words.ts';
 
 /** The names in one line, such as that of the suspended schedules. */
 const MAX_NAMES = 10;
@@ -51,7 +51,7 @@ function coverageText({ coverage, recordedSince, counts }: ScheduleWeek): string
 
 function skipLine(schedule: ScheduleWeek, quote: Quote): Line {
   const head = `${nameOf(schedule, quote)}: ${plural(schedule.counts.skipped, 'slot')} skipped`;
-  return [head, ...detailLines('Cause', schedule.causes.skipped, quote)];
+  return [head, ...detailLines('Cause', schedule.causes.skipped.map(briefCause), quote)];
 }
 
 /** Lists the names after a heading, several in a line. */

@@ -6,10 +6,11 @@
 
 import { plural } from '#core/text/plural.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import { type Quote, USUAL_JOB_REASON } from '#health/render/notify/entry-text.ts';
+import type { Quote } from '#health/render/notify/entry-text.ts';
 import { inert } from '#health/render/notify/inert.ts';
 import type { Harm } from '#health/week/incidents.ts';
 import type { ScheduleWeek } from '#health/week/schedule-week.ts';
+import { type Cause, causeText, withoutUsualReason } from '#kubernetes/pods/cause.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 
@@ -41,8 +42,8 @@ export function detailLines(
 }
 
 /** Drops the prefix `BackoffLimitExceeded`, which nearly every failure has. */
-export function briefCause(cause: string | undefined): string | undefined {
-  return cause?.replace(USUAL_JOB_REASON, '');
+export function briefCause(cause: Cause | undefined): string | undefined {
+  return causeText(withoutUsualReason(cause));
 }
 
 /** Such as `['2 runs failed']`, or an empty list for a count of 0. */

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { RESTORED_AT_ANNOTATION } from '#backups/api/annotations.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
 import { podCause } from '#kubernetes/pods/pod-cause.ts';
 import {
   backupClass,
@@ -171,7 +172,9 @@ describe("the cause of a backup's pod", () => {
     const parameters = { claim: 'backups', 'minutehand.dev/job': JSON.stringify(settings) };
     const work = planOrder({ objects: [backupJob(), backupClass({ parameters }), strategy(SHIPPED)] });
     const { metadata } = createdObject(work, 'Job').spec.template;
-    return podCause({ apiVersion: 'v1', kind: 'Pod', metadata: { ...metadata, name: 'pod' }, status }).text;
+    return causeText(
+      podCause({ apiVersion: 'v1', kind: 'Pod', metadata: { ...metadata, name: 'pod' }, status }).cause,
+    );
   };
   const evicted = (message) => ({ phase: 'Failed', reason: 'Evicted', message });
   const unscheduled = (message) => ({

@@ -9,6 +9,7 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
+import { withCauseText } from '#test/health/status/support.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import { FAULTS } from '#test/system/properties/support/crash-at-write.ts';
 import {
@@ -229,7 +230,7 @@ export class BackupCluster {
       settings: this.settings,
       now: this.now,
     } as const;
-    return (await readHealth(session, tick, tick.reconciliation.changeSet)).rows;
+    return (await readHealth(session, tick, tick.reconciliation.changeSet)).rows.map(withCauseText);
   }
 
   orphans(): string[] {

@@ -7,6 +7,7 @@ import type { AlertEvent } from '#health/notify/event.ts';
 import { alertmanagerRequest } from '#health/render/notify/alertmanager.ts';
 import { ntfyRequest, slackRequest } from '#health/render/notify/chat.ts';
 import { type Notification, webhookRequest } from '#health/render/notify/notification.ts';
+import { parseCause } from '#kubernetes/pods/parse-cause.ts';
 
 const NOW = instant(Date.parse('2026-11-29T03:10:00Z') / 1000);
 const URL = 'http://sink.example/path';
@@ -29,10 +30,11 @@ const ended = (status: AlertEvent['status'], missed = false): AlertEvent => ({
 const withOwnCauses = (length: number, event: AlertEvent) =>
   Array.from({ length }, (_, index) => ({
     ...event,
-    cause: `error ${index.toString(36).split('').join(' ')}`,
+    cause: `error e${index.toString(36)}`,
   }));
 const of = (events: readonly AlertEvent[], more = {}): Notification => ({
-  ...{ now: NOW, cluster: 'prod', events, untracked: 0, wasTruncated: false },
+  ...{ now: NOW, cluster: 'prod', untracked: 0, wasTruncated: false },
+  events: events.map((event) => ({ ...event, cause: parseCause(event.cause) })),
   ...more,
 });
 const slackText = (notification: Notification) =>
@@ -58,9 +60,9 @@ test.each(ENDINGS)('a Slack message says "recovered" only for a recovery (status
 test('schedules with one cause are one entry, whatever their containers, pods and ports', () => {
   const failed = (name: string, cause: string) => ({ ...FIRING, key: { ...FIRING.key, name }, cause });
   const events = [
-    failed('a', 'container a exited with 1: 10.0.0.7:5432 refused a-29932020-x7k2p'),
+    failed('a', 'container a exited with 1: 10.0.0.7:40112->10.96.0.5:5432 refused a-29932020-x7k2p'),
     failed('c', 'container c exited with 137'),
-    failed('b', 'container b exited with 1: 10.0.0.8:5432 refused b-29932025-q2m8z'),
+    failed('b', 'container b exited with 1: 10.0.0.8:51873->10.96.0.5:5432 refused b-29932025-q2m8z'),
     failed('d', 'container d exited with 1'),
     ...['e', 'f'].map((name) => ({ ...ended('recovered'), key: { ...FIRING.key, name } })),
   ];
@@ -70,6 +72,7 @@ test('schedules with one cause are one entry, whatever their containers, pods an
     '🔴 `CronJob shop/d` is failing: `container d exited with 1`',
     '✅ 2 schedules recovered after 10 min: `CronJob shop/e`, `CronJob shop/f`',
   ]);
+  expect(slackText(of(events))).toContain('Cause: `…-&gt;10.96.0.5:5432 refused …`');
 });
 
 describe('jobs that fail together', () => {
@@ -94,7 +97,57 @@ describe('jobs that fail together', () => {
 
   test('three with one error are one entry, with the log command of each', () => {
     const text = slackText(of(jobs(3, 'container main exited with 1: no route to db')));
-    expect(text).toMatch(/3 schedules are failing: .*\n +Cause: `no route to db`(\n +Log: .*){3}$/);
+    expect(text).toMatch(
+      /3 schedules are failing: .*\n +Cause: `no route to db`(\n +Log: .*){3}(\n +Rerun: .*){3}$/,
+    );
+  });
+
+  const entries = (events: readonly AlertEvent[]) => slackText(of(events)).match(/^\S.*/gmu).slice(1);
+  const differing = (...changes: object[]) =>
+    jobs(changes.length, 'container main exited with 1: no route').map((job, index) => ({
+      ...job,
+      ...changes[index],
+    }));
+
+  test.each([
+    [
+      'servers',
+      ...['10.96.4.17:5432', '10.96.9.20:6379'].map((to) => ({ cause: `dial tcp ${to}: refused` })),
+    ],
+    [
+      'images',
+      ...['a:1', 'b:1'].map((image) => ({ cause: `ImagePullBackOff: Back-off pulling image "${image}"` })),
+    ],
+    ['notes', { note: 'https://wiki.example/a' }, { note: 'https://wiki.example/b' }],
+  ])('two with different %s get an entry each', (_name, first, second) => {
+    expect(entries(differing(first, second))).toHaveLength(2);
+  });
+
+  test('an entry has no duration and no flapping that holds only for one of them', () => {
+    const stuck = (message: string) => ({ reason: 'RunTooLong', cause: undefined, message });
+    const text = slackText(
+      of(
+        differing(
+          { ...stuck('unfinished for 2 h; wait'), flapping: true },
+          stuck('unfinished for 3 h 5 min; wait'),
+        ),
+      ),
+    );
+    expect(text).toContain('Cause: `unfinished for …; wait`');
+    expect(text).not.toContain('flapping');
+  });
+
+  test('120 with one error and their own notes are one entry, and none waits for a later message', () => {
+    const events = differing(...Array.from({ length: 120 }, (_, index) => ({ note: `ask team ${index}` })));
+    const { body, unnamed } = slackRequest(of(events), URL);
+    expect(unnamed).toEqual([]);
+    expect(JSON.parse(body).text).toMatch(
+      /120 schedules are failing.*Note for `CronJob shop\/job-0`: `ask team 0`/s,
+    );
+  });
+
+  test('four get one command to rerun any of them', () => {
+    expect(slackText(of(jobs(4, 'no route')))).toContain('Rerun: `minutehand run cronjob/NAME -n shop`');
   });
 
   test.each([FIRING.cause, 'container main exited with 1: no route to db'])(
@@ -283,4 +336,45 @@ describe("the end of a container's log", () => {
 
 test('the message that replaces a rejected one has the name, and no text from the run', () => {
   expect(slackText(of([FIRING], { isBrief: true }))).toMatch(/\n`CronJob shop\/dump` is failing$/);
+});
+
+describe('the commands in an alert', () => {
+  const RERUN = 'minutehand run cronjob/dump -n shop';
+  const velero = { group: 'velero.io', kind: 'Schedule', namespace: 'velero', name: 'all' };
+
+  test.each([
+    ['a failed run', {}, [RERUN]],
+    ['a reminder', { status: 'reminder' }, [RERUN, 'minutehand mute cronjob/dump -n shop --for 7d']],
+    ['a stuck run', { reason: 'RunTooLong' }, []],
+    ['a recovery', ended('recovered'), []],
+    [
+      "a reminder of another operator's schedule",
+      { status: 'reminder', key: velero },
+      ['minutehand mute schedule.velero.io/all -n velero --for 7d'],
+    ],
+  ])('%s has %j', (_name, change, commands) => {
+    expect(slackText(of([{ ...FIRING, ...change }])).match(/minutehand (run|mute)[^`]+/g) ?? []).toEqual(
+      commands,
+    );
+  });
+
+  test.each([webhookRequest, alertmanagerRequest])('%o has the rerun too', (request) => {
+    expect(request(of([FIRING]), URL, 0).body).toContain(`"rerun":"${RERUN}"`);
+  });
+
+  test.each([
+    ['the last run failed', undefined],
+    ['the last 3 runs failed', 'the last 3 runs failed'],
+  ])('the message %j becomes the detail %j', (message, detail) => {
+    expect(/Detail: `(.*)`/.exec(slackText(of([{ ...FIRING, message }])))?.[1]).toBe(detail);
+  });
+
+  test.each([slackRequest, webhookRequest, alertmanagerRequest])(
+    '%o says that a log will not last',
+    (request) => {
+      const body = (isLogShortLived: boolean) => request(of([{ ...FIRING, isLogShortLived }]), URL, 0).body;
+      expect(body(true)).toContain('the log is deleted when the Job runs out of retries');
+      expect(body(false)).not.toContain('OnFailure');
+    },
+  );
 });

@@ -1,6 +1,7 @@
 import { instant } from '#core/time/instant.ts';
 import type { HealthReport } from '#health/status/status-document.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
+import { plainCause } from '#kubernetes/pods/cause.ts';
 
 export const HOSTILE = '"><img src=x> | `[a](b)` <script>alert(1)</script>';
 export const LOGS = `kubectl logs -n shop ${'long-'.repeat(12)}x7k2p -c main`;
@@ -14,7 +15,7 @@ export function hostileReport(): HealthReport {
     state: 'failing',
     reason: 'RunFailed',
     message: HOSTILE,
-    cause: `${HOSTILE} \u001b[2J PGPASSWORD=hunter2 ${'word '.repeat(40)}${'x'.repeat(70)}`,
+    cause: plainCause(`${HOSTILE} \u001b[2J PGPASSWORD=hunter2 ${'word '.repeat(40)}${'x'.repeat(70)}`),
     logs: LOGS,
     logTail: { id: '', lines: [HOSTILE, '```', '\u001b[2J PGPASSWORD=hunter2', 'word '.repeat(48)] },
     next: now,

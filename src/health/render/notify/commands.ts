@@ -1,0 +1,63 @@
+/** The commands with which the reader of an alert can act on it. */
+
+import { shell } from '#core/text/shell-quote.ts';
+import type { AlertEvent } from '#health/notify/event.ts';
+
+export interface Subject extends Pick<AlertEvent, 'status' | 'reason'> {
+  readonly group: string;
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
+}
+
+const WITH_LOGS: readonly string[] = ['CronJob.batch', 'Plan.backups.cozystack.io'];
+const RUNNABLE: readonly string[] = [
+  ...WITH_LOGS,
+  'SnapshotSchedule.kopiur.home-operations.com',
+  'EtcdDefragPolicy.etcd-operator.cozystack.io',
+];
+/** A successful run ends these alerts. */
+const FAILED_RUN: readonly string[] = ['RunFailed', 'NoRecentSuccess'];
+/** The placeholder for the kind of several schedules. */
+const ANY_KIND = 'KIND';
+
+function target({ group, kind, namespace, name }: Subject): string {
+  // Several operators have a kind such as Schedule.
+  const type = RUNNABLE.includes(`${kind}.${group}`) ? kind : `${kind}.${group}`;
+  const object = shell`${kind === ANY_KIND ? kind : type.toLowerCase()}/${name}`;
+  return namespace === '' ? object : object + shell` -n ${namespace}`;
+}
+
+function isAmong(kinds: readonly string[], { kind, group }: Subject): boolean {
+  return kind === ANY_KIND || kinds.includes(`${kind}.${group}`);
+}
+
+export function rerunCommand(subject: Subject): string | undefined {
+  const { status, reason } = subject;
+  const hasFailed = (status === 'firing' || status === 'reminder') && FAILED_RUN.includes(reason);
+  return hasFailed && isAmong(RUNNABLE, subject) ? `minutehand run ${target(subject)}` : undefined;
+}
+
+export function muteCommand(subject: Subject): string | undefined {
+  return subject.status === 'reminder' ? `minutehand mute ${target(subject)} --for 7d` : undefined;
+}
+
+export function latestLogCommand(subject: Subject): string | undefined {
+  return isAmong(WITH_LOGS, subject) ? `minutehand logs ${target(subject)}` : undefined;
+}
+
+/** The command with placeholders for whatever differs between the schedules. Undefined unless it works for each. */
+export function anyCommand(
+  subjects: readonly Subject[],
+  command: (subject: Subject) => string | undefined,
+): string | undefined {
+  const [first] = subjects;
+  if (first === undefined || subjects.some((one) => command(one) === undefined)) return undefined;
+  const isShared = (field: keyof Subject): boolean => subjects.every((one) => one[field] === first[field]);
+  return command({
+    ...first,
+    kind: isShared('kind') && isShared('group') ? first.kind : ANY_KIND,
+    namespace: isShared('namespace') ? first.namespace : 'NAMESPACE',
+    name: 'NAME',
+  });
+}
