@@ -17,17 +17,18 @@ import type { LogLine } from '#app/logs/log-printer.ts';
 import { type LogsOptions, showLogs } from '#app/logs/logs.ts';
 import { type AdoptOptions, adopt, adoptMany } from '#app/manual/adopt.ts';
 import { type BackfillOptions, backfill } from '#app/manual/backfill.ts';
+import { type MuteOptions, mute } from '#app/manual/mute.ts';
 import type { RestoreOptions } from '#app/manual/restore/request.ts';
 import type { RestoreSubjects } from '#app/manual/restore/select.ts';
 import { restore } from '#app/manual/restore.ts';
 import { type RestoreManyOptions, restoreMany } from '#app/manual/restore-many.ts';
 import { type RunOptions, runSchedule, type SingleRunOptions } from '#app/manual/run.ts';
+import type {
+  ManyOptions as SuspendManyOptions,
+  Subjects as SuspendSubjects,
+} from '#app/manual/select-schedules.ts';
 import { setSuspended } from '#app/manual/set-suspended.ts';
-import {
-  type SuspendManyOptions,
-  type SuspendSubjects,
-  setSuspendedMany,
-} from '#app/manual/set-suspended-many.ts';
+import { setSuspendedMany } from '#app/manual/set-suspended-many.ts';
 import { type VerifyOptions, verifyBackup } from '#app/manual/verify.ts';
 import { type SummaryOptions, sendSummary } from '#app/notify/send-summary.ts';
 import { type TestNotificationOptions, testNotifications } from '#app/notify/send-test.ts';
@@ -85,6 +86,7 @@ export type {
   LogLine,
   LogsOptions,
   ManifestSource,
+  MuteOptions,
   NextOptions,
   PlanOptions,
   RestoreManyOptions,
@@ -274,6 +276,9 @@ export function createMinutehand(options: MinutehandOptions = {}) {
       onStore(store, options, (call) => setSuspendedMany(call, which, true)),
     resumeMany: (store: StoreRef, which: SuspendSubjects, options: Abortable<WriteOptions> = {}) =>
       onStore(store, options, (call) => setSuspendedMany(call, which, false)),
+    /** Silences the schedules' alerts for `forSeconds`. 0 ends a mute. */
+    mute: (store: StoreRef, which: SuspendSubjects, options: Abortable<MuteOptions>) =>
+      onStore(store, options, (call) => mute(call, which)),
     /** Takes over a schedule from another controller. */
     adopt: (store: StoreRef, name: string, options: Abortable<AdoptOptions> = {}) =>
       onStore(store, options, (call) => adopt(call, name)),

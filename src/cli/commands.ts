@@ -32,6 +32,7 @@ export const COMMAND_GROUPS: Readonly<Record<string, Loaders>> = {
     reconcile: () => import('./command/reconcile.ts'),
     suspend: () => import('./command/suspend.ts'),
     resume: () => import('./command/resume.ts'),
+    mute: () => import('./command/mute.ts'),
     backfill: () => import('./command/backfill.ts'),
     adopt: () => import('./command/adopt.ts'),
   },

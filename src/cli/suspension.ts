@@ -1,12 +1,13 @@
-/** The arguments and the flow that `suspend` and `resume` share. */
+/** The arguments and the flow that `suspend` and `resume` share. `mute` has the same arguments. */
 
 import type { ExitCode } from '#app/exit-code.ts';
+import type { Subjects } from '#app/manual/select-schedules.ts';
 import { type SuspendResult, setSuspended } from '#app/manual/set-suspended.ts';
 import { setSuspendedMany } from '#app/manual/set-suspended-many.ts';
 import { invalidOptions } from '#app/result.ts';
 import { dryRunText } from '#render/manual/suspension-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
-import { selectionFlags, writeFlags } from './args/flags.ts';
+import { selectionFlags, switchFlag, writeFlags } from './args/flags.ts';
 import { objectArgument, referencesOf } from './args/object-argument.ts';
 import { callOf, withDefaultState } from './args/options.ts';
 import type { FlagValues } from './define-command.ts';
@@ -21,6 +22,15 @@ export const SUSPENSION_FLAGS = {
   selector: selectionFlags.selector,
 } as const;
 export type SuspensionFlags = FlagValues<typeof SUSPENSION_FLAGS>;
+
+export const SELECT_ALL_FLAGS = {
+  ...SUSPENSION_FLAGS,
+  'all-namespaces': {
+    ...SUSPENSION_FLAGS['all-namespaces'],
+    brief: 'With -l or --all, select in all namespaces',
+  },
+  all: switchFlag("Select all schedules except Minutehand's own CronJobs; on a cluster, it needs -n or -A"),
+} as const;
 
 export const SCHEDULE_ARGUMENTS = {
   kind: 'array',
@@ -61,6 +71,18 @@ function resumeText(results: readonly SuspendResult[], flags: SuspensionFlags): 
   return `To resume only the schedules that this command suspended:\n${commands.join('')}`;
 }
 
+/** @param takesAll the command has the flag --all */
+export function subjectsOf(
+  names: readonly string[],
+  { selector, all }: { readonly selector?: string | undefined; readonly all?: boolean },
+  takesAll: boolean,
+): Subjects {
+  const [first] = names;
+  if (first === undefined && selector === undefined && !all)
+    throw invalidOptions(`specify KIND/NAME or -l${takesAll ? ', or --all' : ''}`);
+  return first === undefined || !first.includes('/') ? { all: true, kind: first } : names;
+}
+
 export function changeSuspension(
   given: SuspensionFlags & { readonly all?: boolean },
   io: Io,
@@ -76,10 +98,7 @@ export function changeSuspension(
     return presentResult(io, flags, setSuspended(call, first, suspended), (one, style) =>
       resultsText([one], text, style),
     );
-  if (first === undefined && !hasSelector)
-    throw invalidOptions(`specify KIND/NAME or -l${suspended ? ', or --all' : ''}`);
-  const isSelection = first === undefined || !first.includes('/');
-  const changing = setSuspendedMany(call, isSelection ? { all: true, kind: first } : names, suspended);
+  const changing = setSuspendedMany(call, subjectsOf(names, given, suspended), suspended);
   return presentResult(
     io,
     flags,

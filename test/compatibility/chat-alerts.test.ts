@@ -16,9 +16,14 @@ describe.each(releasesWith('chat-alerts'))("a chat's open alerts of %s", (releas
     'are not sent again if the next runs %s, and each gets one recovery',
     async (_, failing, firstSuccess) => {
       const mentions = await mentionsAfterUpgrade(objects, failing);
-      const byJob = mentions.toSorted((a, b) => a.job.localeCompare(b.job));
+      // In 0.10.0, a relapse of an hourly job awaits the next run. That release sends this message too.
+      const isAwaited = release === '0.10.0' && failing.length > 0;
+      if (isAwaited)
+        expect(mentions[0]).toEqual({ at: '2026-06-09T02:00:00Z', job: 'failed-again', isRecovery: false });
+      const rest = mentions.slice(isAwaited ? 1 : 0);
+      const byJob = rest.toSorted((a, b) => a.job.localeCompare(b.job));
       expect(byJob).toMatchObject(JOBS.map((job) => ({ job, isRecovery: true })));
-      const early = mentions.filter(({ job, at }) => FAILED.includes(job) && at < firstSuccess);
+      const early = rest.filter(({ job, at }) => FAILED.includes(job) && at < firstSuccess);
       expect(early).toEqual([]);
     },
   );

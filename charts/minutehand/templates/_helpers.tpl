@@ -77,7 +77,7 @@ metadata:
 
 {{/* Not empty if the tick reads health. */}}
 {{- define "minutehand.health" -}}
-{{- if or (.Values.health).enabled (.Values.health).podLogs (.Values.tenants).enabled (include "minutehand.secret" .) (.Values.config.notifications).sinks }}true{{ end }}
+{{- if or (.Values.health).enabled (.Values.health).podLogs (.Values.tenants).enabled (include "minutehand.secret" .) (.Values.config.notifications).sinks (.Values.notifications).sinks }}true{{ end }}
 {{- end }}
 
 {{/* The destination of the shipped strategies, or nothing. */}}
@@ -103,8 +103,19 @@ metadata:
 {{- $_ := set $config "jobDriver" "manage" }}
 {{- end }}
 {{- if not $config.namespaces }}{{ $_ := unset $config "namespaces" }}{{ end }}
-{{- $sinks := ($config.notifications).sinks | default list }}
-{{- if or (.Values.notifications).url (and (include "minutehand.secret" .) (not $sinks)) }}
+{{- $sinks := concat ((.Values.notifications).sinks | default list) (($config.notifications).sinks | default list) }}
+{{- with $sinks }}{{ $_ := set $config "notifications" (set ($config.notifications | default dict) "sinks" .) }}{{ end }}
+{{- with (.Values.notifications).cluster }}
+{{- if ne . (($config.notifications).cluster | default .) }}{{ fail "notifications.cluster and config.notifications.cluster differ; keep one" }}{{ end }}
+{{- $_ := set $config "notifications" (set ($config.notifications | default dict) "cluster" .) }}
+{{- end }}
+{{- /* A Secret for other sinks needs no key url if one of them gets every alert, or has taken the default's name or key. */}}
+{{- $isReplaced := false }}
+{{- range $sinks }}
+{{- if or (not (or .namespaces .selector .excludeNamespaces)) (eq .name "default") (eq (.urlFile | default "") "/notifications/url") }}{{ $isReplaced = true }}{{ end }}
+{{- end }}
+{{- $isRemoved := eq (toString (.Values.notifications).defaultSink) "false" }}
+{{- if and (not $isRemoved) (or (.Values.notifications).url (and (include "minutehand.secret" .) (not $isReplaced))) }}
 {{- $sink := dict "name" "default" "type" (.Values.notifications.type | default "slack") "urlFile" "/notifications/url" }}
 {{- with .Values.notifications.body }}
 {{- if ne $sink.type "webhook" }}{{ fail "notifications.body needs notifications.type: webhook" }}{{ end }}
@@ -132,6 +143,9 @@ metadata:
 {{- end }}
 {{- range $sinks }}
 {{- if and .body (ne .type "webhook") }}{{ fail (printf "the sink %s has a body, so it needs type: webhook" .name) }}{{ end }}
+{{- end }}
+{{- range ($config.notifications).sinks }}
+{{- if and (eq .type "pagerduty") (not $config.notifications.cluster) }}{{ fail (printf "the sink %s pages, and its incidents need the cluster's name; set notifications.cluster" .name) }}{{ end }}
 {{- end }}
 {{- if include "minutehand.health" . }}
 {{- /* healthTime leaves two seconds for metrics and pings before the pod's deadline of 50s. */}}

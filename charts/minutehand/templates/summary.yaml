@@ -1,7 +1,7 @@
 {{- with (.Values.notifications).summary }}
 {{- $hasChat := false }}
 {{- range ((include "minutehand.config" $ | fromYaml).notifications).sinks }}
-{{- if not (has .type (list "alertmanager" "webhook")) }}{{ $hasChat = true }}{{ end }}
+{{- if not (has .type (list "alertmanager" "webhook" "pagerduty")) }}{{ $hasChat = true }}{{ end }}
 {{- end }}
 {{- if not $hasChat }}
 {{- fail "notifications.summary needs a chat sink; set notifications.url or notifications.existingSecret, with the type slack, teams, telegram, discord or ntfy" }}

@@ -219,6 +219,7 @@ export const SIGNATURES = {
     { ...write, all: boolean },
   ],
   resumeMany: [{ store, names }, write],
+  mute: [{ store, names }, { ...write, all: boolean, forSeconds: number }, { forSeconds: number }],
   adopt: [named, { ...write, resetAnchor: boolean }],
   adoptMany: [
     { store, names },

@@ -239,7 +239,13 @@ function notificationFields() {
     name: matching(/^[a-z0-9][-a-z0-9]{0,62}$/, 'Name of the sink in logs and metrics', 'ops'),
     type: z.enum(SINK_TYPES),
     urlEnv: z.optional(matching(/^[A-Za-z_]\w*$/, 'Environment variable that holds the URL', 'SLACK_URL')),
-    urlFile: z.optional(matching(/^([A-Za-z]:)?[^:]+$/, 'File that holds the URL', '/notifications/url')),
+    urlFile: z.optional(
+      matching(
+        /^([A-Za-z]:)?[^:]+$/,
+        'File that holds the URL, or the key of PagerDuty',
+        '/notifications/url',
+      ),
+    ),
     namespaces: z.optional(namespaces('Send only schedules in these namespaces')),
     excludeNamespaces: namespaceGlobs('Send nothing about these namespaces. A name can contain *.'),
     selector: z.optional(text(problemOf(readSelector), selector)),
@@ -267,6 +273,13 @@ function notificationFields() {
     what: ' has labels, which only the type alertmanager uses',
     fix: 'remove them; to choose the schedules of a sink, use selector',
   });
+  const hasUnusedReminder = rule<Sink>(
+    ({ type, remindAfter }) => remindAfter !== undefined && type === 'pagerduty',
+    {
+      what: ' has remindAfter, but PagerDuty gets no reminders',
+      fix: "remove it, and use the service's escalation policy",
+    },
+  );
   const hasDuplicate = rule<Sink[]>((sinks) => new Set(sinks.map(({ name }) => name)).size < sinks.length, {
     what: ' has two sinks with the same name',
     fix: 'rename one of them',
@@ -279,20 +292,37 @@ function notificationFields() {
         'prod-eu',
       ),
     ),
-    remindAfter: remindAfter('Time between reminders of unhealthy schedules, or never (default: 24h)'),
+    remindAfter: remindAfter(
+      'Time between reminders of unhealthy schedules, or never (default: 24h; in a chat without a new run, after 1, 3 and 7 days, and then weekly)',
+    ),
     alertAfter: duration(
-      'Time without a success before a failing schedule is reported (default: 0s for webhook and alertmanager; for a chat 35m, and a second run if it is due within an hour)',
+      'Time without a success before a failing schedule is reported (default: 0s for webhook and alertmanager; for a chat and pagerduty 35m, and a second run if it is due within an hour)',
     ),
     excludeNamespaces: namespaceGlobs(
       'Namespaces that the summary leaves out, and so does each sink that does not list them. A name can contain *.',
     ),
     sinks: described(
       z
-        .array(sink.check(hasNoSource, hasUnusedBody, hasUnusedLabels))
+        .array(sink.check(hasNoSource, hasUnusedBody, hasUnusedLabels, hasUnusedReminder))
         .check(z.maxLength(MAX_SINKS), hasDuplicate),
       'Destinations for changes in health',
     ),
   };
+}
+
+/** Without it, two clusters that page the same service would resolve each other's incidents. */
+function hasPagerWithoutCluster() {
+  type Given = {
+    readonly cluster?: string | undefined;
+    readonly sinks?: readonly { readonly type: string }[] | undefined;
+  };
+  return rule<Given>(
+    ({ cluster, sinks = [] }) => cluster === undefined && sinks.some(({ type }) => type === 'pagerduty'),
+    {
+      what: " has a sink of the type pagerduty, whose incidents need the cluster's name",
+      fix: 'set notifications.cluster, such as prod-eu',
+    },
+  );
 }
 
 function defaultsFields() {
@@ -378,7 +408,7 @@ export function configSchema(registry: Registry) {
     ),
     repository: z.optional(z.strictObject(repositoryFields())),
     telemetry: z.optional(z.strictObject(telemetryFields())),
-    notifications: z.optional(z.strictObject(notificationFields())),
+    notifications: z.optional(z.strictObject(notificationFields()).check(hasPagerWithoutCluster())),
     rejectedWrites: described(
       z.enum(REJECTED_WRITES),
       'Whether a write that a quota or admission rejects fails the tick, or is only reported (default: fail)',

@@ -133,6 +133,7 @@ export const SINK_TYPES = [
   'teams',
   'telegram',
   'discord',
+  'pagerduty',
 ] as const;
 export const REJECTED_WRITES = ['fail', 'report'] as const;
 export const LOG_FORMATS = ['auto', 'text', 'json'] as const;

@@ -4,6 +4,7 @@ import type { Session } from '#app/load/session.ts';
 import { compareText, keyIn } from '#core/object/key.ts';
 import { LEASE } from '#core/object/resource.ts';
 import { packHistory } from '#health/history/encoding.ts';
+import { isGone } from '#health/history/gone.ts';
 import { fitPage, pageText } from '#health/history/page.ts';
 import { keyOfId } from '#health/notify/alerts.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
@@ -23,8 +24,9 @@ export async function copyHistory(
   if (listing.state !== 'read') return listing.state === 'unreadable' ? listing.reason : undefined;
   const leases = listing.objects.map(({ object }) => object).filter(({ metadata }) => metadata.name === NAME);
   const copies = new Map(leases.map((lease) => [lease.metadata.namespace ?? '', lease]));
+  // A deleted schedule's namespace may be gone too.
   const entries = [...new Map([...histories, ...updates])]
-    .flatMap(([id, history]) => (history ? [[id, packHistory(history)] as const] : []))
+    .flatMap(([id, history]) => (history && !isGone(history) ? [[id, packHistory(history)] as const] : []))
     .sort(([a], [b]) => compareText(a, b));
   const byNamespace = Map.groupBy(entries, ([id]) => keyOfId(id).namespace);
   const namespaces = [...new Set([...byNamespace.keys(), ...copies.keys()])].filter(

@@ -17,10 +17,14 @@ import {
 } from './manifest.ts';
 
 export interface AlertSummary {
+  readonly name: string;
+  /** Null if the sink has no such filter. */
+  readonly namespaces: readonly string[] | null;
+  readonly selector: string | null;
   readonly type: string;
   /** The wait: how long a schedule must be without a success before the sink gets an alert. */
   readonly alertAfterSeconds: number;
-  /** True for a chat without `alertAfter`. Its wait also depends on the schedule's runs. */
+  /** True for a chat or PagerDuty without `alertAfter`. Its wait also depends on the schedule's runs. */
   readonly defaultWait: boolean;
   /** The sink's own exclusions, and those of `notifications.excludeNamespaces` that apply to it. */
   readonly excludeNamespaces: readonly string[];
@@ -54,6 +58,9 @@ function summarizeSink(sink: SinkSettings, config: Config): AlertSummary {
   // The shared exclusions do not apply to a sink that lists its namespaces.
   const shared = sink.namespaces ? [] : (config.notifications?.excludeNamespaces ?? []);
   return {
+    name: sink.name,
+    namespaces: sink.namespaces ?? null,
+    selector: sink.selector ?? null,
     type: sink.type,
     alertAfterSeconds: alertAfterOf(sink, config),
     defaultWait: hasDefaultWait(sink, config),

@@ -99,7 +99,7 @@ function withSlack(values: JsonObject, { slackUrl: url, given }: ValueFlags): Js
   const replacesOtherType = hasSink && type !== 'slack';
   if (replacesOtherType && !given.hasKey('notifications.type'))
     throw invalidOptions(
-      `--slack would replace the sink of the type ${type}; to replace it, add --set notifications.type=slack, or list further sinks in config.notifications.sinks`,
+      `--slack would replace the sink of the type ${type}; to replace it, add --set notifications.type=slack, or list further sinks in notifications.sinks`,
     );
   return withMembers(values, 'notifications', { type: 'slack', url });
 }

@@ -22,10 +22,11 @@ import { referentsOf } from '#core/model/referents.ts';
 import type { Suspension } from '#core/model/suspension.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import { lazy } from '#core/object/memoized.ts';
-import type { KubeObject, SourcedObject } from '#core/object/object.ts';
-import { apiVersionOf } from '#core/object/resource.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
+import type { WriteFailure } from '#store/port.ts';
 
 export interface SuspendDocument extends ObjectDocument {
   readonly formatVersion: 1;
@@ -129,13 +130,15 @@ interface SpecChange extends FoundSchedule {
   readonly suspended: boolean;
 }
 
-/** The manifest that defines the object. A manifest without a namespace is in `default`. */
-function manifestOf({ input }: Evaluation, object: KubeObject): SourcedObject | undefined {
+/** The place of the manifest that defines the object, if one does. A manifest without a namespace is in `default`. */
+export function manifestOf({ input }: Evaluation, object: KubeObject): string | undefined {
   const id = keyId(keyOf(object));
-  return input.objects.find((source) => {
+  const manifest = input.objects.find((source) => {
     const key = keyOf(source.object);
     return keyId(key.namespace === '' ? { ...key, namespace: 'default' } : key) === id;
   });
+  const place = manifest?.placeOf?.(['spec']);
+  return manifest && (place === undefined ? 'a manifest' : `${place.file}:${place.line}`);
 }
 
 function manifestFix(suspension: Suspension, suspended: boolean): string {
@@ -197,10 +200,8 @@ function decideOutcome(
   const { dryRun } = evaluation.options;
   const manifest = manifestOf(evaluation, source.object);
   if (manifest === undefined) return dryRun ?? 'done';
-  const place = manifest.placeOf?.(['spec']);
-  const where = place === undefined ? 'a manifest' : `${place.file}:${place.line}`;
   const fix = manifestFix(suspension, suspended);
-  const message = `${keyText(keyOf(manifest.object))} is defined in ${where}: ${fix}`;
+  const message = `${keyText(keyOf(source.object))} is defined in ${manifest}: ${fix}`;
   if (suspended || dryRun !== 'client') throw rejected(message);
   evaluation.notices.push(notice(message, 'error'));
   return 'refused';
@@ -215,9 +216,11 @@ async function write(
     suspension.field === undefined
       ? await store.annotate(resource, key, version, { [suspension.annotation]: suspended ? 'true' : null })
       : await store.setSpecField(resource, key, version, suspension.field, suspended);
-  if (written.ok) return;
-  const { kind, message } = written.failure;
+  if (!written.ok) throw writeRefusal(resource, written.failure);
+}
+
+export function writeRefusal(resource: ResourceType, { kind, message }: WriteFailure): MinutehandError {
   const fix = `fix: request permission to patch ${resource.plural}; the roles in policies/rbac do not grant it`;
   const details = kind === 'forbidden' ? [fix] : [];
-  throw new MinutehandError('Blocked', `nothing was written: ${message}`, [], details);
+  return new MinutehandError('Blocked', `nothing was written: ${message}`, [], details);
 }

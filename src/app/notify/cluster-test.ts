@@ -13,6 +13,7 @@ import type { Json, KubeObject } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';
 import { SECRET } from '#kubernetes/api/resources.ts';
 import { excerpt } from '#kubernetes/pods/pod-cause.ts';
+import { defaultSinkAdvice } from './deliver.ts';
 import { readDeliveryError } from './delivery-text.ts';
 import { runTestJob, type TestHost, type TestJobOutcome } from './run-test-job.ts';
 import type { SinkResult } from './send-test.ts';
@@ -76,7 +77,9 @@ async function secretProblem(
     return `${secret} does not exist; create it with the URL in the key ${source.key}`;
   if (read.state === 'failed') return undefined;
   const hasUrl = Boolean(textAt(read.object['data'] as Json, source.key));
-  return hasUrl ? undefined : `${secret} has no URL in the key ${source.key}; add it`;
+  return hasUrl
+    ? undefined
+    : `${secret} has no URL in the key ${source.key}; add it${defaultSinkAdvice(sink)}`;
 }
 
 /** Why the sink did not get the message, or null if it did. */

@@ -2,7 +2,6 @@ import type { SinkSettings } from '#app/config/config.ts';
 import { urlProblem } from '#app/config/parsers.ts';
 import type { Ports } from '#app/ports.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
-import type { PushRequest } from '#core/model/push.ts';
 import { alertmanagerRequest } from '#health/render/notify/alertmanager.ts';
 import { ntfyRequest, slackRequest } from '#health/render/notify/chat.ts';
 import {
@@ -13,22 +12,11 @@ import {
 } from '#health/render/notify/notification.ts';
 import { type BodyTemplate, READY_TEMPLATES, unnamedEvents } from '#health/render/notify/templates.ts';
 import { maskedText } from '#render/text/masked-text.ts';
-import { cut } from '#render/text/wrap.ts';
+import { page, readPager } from './page.ts';
+import { type Delivery, type DeliveryFailure, post } from './post.ts';
 import { ownTemplate, renderBody, templateProblem } from './templated-body.ts';
 
 export type DeliveryPorts = SinkPorts & Pick<Ports, 'renderJson'>;
-
-/** Why a notification was not delivered. The reason never includes the URL, which may be secret. */
-export interface DeliveryFailure {
-  readonly reason: string;
-  readonly retryAfterSeconds?: number | undefined;
-  /** The sink rejected the content, so the same message would fail again. */
-  readonly isRejected?: boolean;
-}
-
-export interface Delivery extends Pick<SinkRequest, 'unnamed'> {
-  readonly failure?: DeliveryFailure;
-}
 
 export const SEND_TIMEOUT_MS = 5000;
 
@@ -49,7 +37,7 @@ async function templatedRequest(
 
 async function requestOf(
   ports: DeliveryPorts,
-  sink: SinkSettings,
+  sink: SinkSettings & { readonly type: Exclude<SinkSettings['type'], 'pagerduty'> },
   notification: Notification,
   url: string,
 ): Promise<SinkRequest | DeliveryFailure> {
@@ -78,39 +66,51 @@ function telegramUrlProblem(text: string): string | undefined {
   return 'must have the form https://api.telegram.org/botTOKEN/sendMessage?chat_id=ID';
 }
 
-async function readUrl(
-  { type, urlEnv, urlFile = '' }: SinkSettings,
-  { env, readText }: SinkPorts,
-): Promise<string | DeliveryFailure> {
-  const source = urlEnv === undefined ? `the file ${urlFile}` : `the variable ${urlEnv}`;
-  const url = (urlEnv === undefined ? await readText(urlFile).catch(() => undefined) : env[urlEnv])?.trim();
-  if (!url)
-    return { reason: `${source} is missing, empty or unreadable; supply the URL there, from a Secret` };
-  const problem = urlProblem(url) ?? (type === 'telegram' ? telegramUrlProblem(url) : undefined);
-  return problem === undefined ? url : { reason: `the content of ${source} ${problem}` };
+/** The chart adds this sink, also for a Secret that the user has made only for other sinks. */
+export function defaultSinkAdvice({ name, urlFile }: SinkSettings): string {
+  const isDefault = name === 'default' && urlFile === '/notifications/url';
+  return isDefault ? ", or remove this sink with the chart's value notifications.defaultSink: false" : '';
 }
 
-/** Sends one request. Without a notification it only checks the URL and the template, so that a mistake is noticed early. */
+function sourceText({ urlEnv, urlFile }: SinkSettings): string {
+  return urlEnv === undefined ? `the file ${urlFile}` : `the variable ${urlEnv}`;
+}
+
+function missingSecret(sink: SinkSettings): DeliveryFailure {
+  const fix = `supply the ${sink.type === 'pagerduty' ? 'key' : 'URL'} there, from a Secret${defaultSinkAdvice(sink)}`;
+  return { reason: `${sourceText(sink)} is missing, empty or unreadable; ${fix}` };
+}
+
+async function readSecret(sink: SinkSettings, { env, readText }: SinkPorts): Promise<string | undefined> {
+  const { urlEnv, urlFile = '' } = sink;
+  return (urlEnv === undefined ? await readText(urlFile).catch(() => undefined) : env[urlEnv])?.trim();
+}
+
+/** Sends one message. Without a notification it only checks the URL and the template, so that a mistake is noticed early. */
 export async function deliver(
   ports: DeliveryPorts,
   sink: SinkSettings,
   notification: Notification | undefined,
-  timeoutMs: PushRequest['timeoutMs'] = SEND_TIMEOUT_MS,
+  timeoutMs = SEND_TIMEOUT_MS,
 ): Promise<Delivery> {
-  const url = await readUrl(sink, ports);
-  if (typeof url !== 'string') return { failure: url };
+  const url = await readSecret(sink, ports);
+  const { type } = sink;
+  if (!url) return { failure: missingSecret(sink) };
+  const invalid = (problem: string): Delivery => ({
+    failure: { reason: `the content of ${sourceText(sink)} ${problem}` },
+  });
+  if (type === 'pagerduty') {
+    const pager = readPager(url);
+    if (typeof pager === 'string') return invalid(pager);
+    return notification === undefined ? {} : page(ports, pager, notification, timeoutMs);
+  }
+  const mistake = urlProblem(url) ?? (type === 'telegram' ? telegramUrlProblem(url) : undefined);
+  if (mistake !== undefined) return invalid(mistake);
   const problem = await templateProblem(ports, sink);
   if (problem !== undefined) return { failure: { reason: maskedText(problem) } };
   if (notification === undefined) return {};
-  const request = await requestOf(ports, sink, notification, url);
+  const request = await requestOf(ports, { ...sink, type }, notification, url);
   if ('reason' in request) return { failure: request };
-  const { unnamed = [], ...content } = request;
-  const reply = await ports.push({ ...content, method: 'POST', timeoutMs });
-  if (reply.state === 'taken' || reply.state === 'partial') return { unnamed };
-  const failure = {
-    reason: cut(maskedText(reply.reason), 200),
-    retryAfterSeconds: reply.retryAfterSeconds,
-    isRejected: reply.isRejected === true,
-  };
-  return { failure };
+  const failure = await post(ports, request, timeoutMs);
+  return failure ? { failure } : { unnamed: request.unnamed ?? [] };
 }

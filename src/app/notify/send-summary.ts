@@ -17,18 +17,22 @@ import { scheduleOnlyTickOptions, withAllSchedules } from '#app/query/find-sched
 import { readHealth } from '#app/query/read-health.ts';
 import { invalidOptions, type UseCaseResult } from '#app/result.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
+import { historiesOfDeleted } from '#app/tick/history-updates.ts';
 import type { Evaluation } from '#app/tick/tick.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { objectsOf } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { shell } from '#core/text/shell-quote.ts';
+import { hasRunIn } from '#health/history/gone.ts';
+import { keyOfId } from '#health/notify/alerts.ts';
 import { plainBody } from '#health/render/notify/chat.ts';
 import { type Notification, summaryOf } from '#health/render/notify/notification.ts';
 import { READY_TEMPLATES } from '#health/render/notify/templates.ts';
 import { weekReport } from '#health/render/week/week-text.ts';
 import type { ScheduleHealth } from '#health/status/health.ts';
+import { weekBefore } from '#health/week/period.ts';
 import { type ScheduleWeek, scheduleWeek } from '#health/week/schedule-week.ts';
 import { judgeWeek, type Monitor, type Week } from '#health/week/week.ts';
 import { toWeekDocument, type WeekDocument } from '#health/week/week-document.ts';
@@ -127,6 +131,20 @@ function scheduleWeeks(
   });
 }
 
+/** The schedules that ran in the week and have been deleted. Their labels are no longer known. */
+function goneSchedules(
+  { tick, history, now, config, failedReads }: Evaluation,
+  rows: readonly ScheduleHealth[],
+): readonly ObjectKey[] {
+  // A manifest that cannot be parsed hides its schedules.
+  if (failedReads) return [];
+  const audienceOf = audienceTest(config.notifications);
+  const existing = new Map(rows.map((row) => [keyId(row.key), row]));
+  return historiesOfDeleted(history, tick, existing)
+    .flatMap(([id, stored]) => (stored && hasRunIn(stored, weekBefore(now)) ? keyOfId(id) : []))
+    .filter((key) => audienceOf({ key, labels: {} }) !== 'excluded');
+}
+
 /** A summary is sent like an alert, but has a report instead of events. The fields about events stay empty. */
 function notificationOf(week: Week, cluster: string | undefined): Notification {
   return { now: week.now, cluster, report: weekReport(week), events: [], untracked: 0, wasTruncated: false };
@@ -169,7 +187,11 @@ async function readWeek(
 
   const hasReadProblem = failedReads || listProblems.length > 0 || history?.problem;
   const monitor: Monitor = { now, ...tickFacts, isReadInFull: health.hasAllRuns && !hasReadProblem };
-  const week = judgeWeek(scheduleWeeks(evaluation, health.rows, monitor), monitor);
+  const week = judgeWeek(
+    scheduleWeeks(evaluation, health.rows, monitor),
+    monitor,
+    goneSchedules(evaluation, health.rows),
+  );
   return { week, monitor, diagnostics: [...listProblems, ...health.diagnostics] };
 }
 
@@ -178,12 +200,13 @@ async function summarizeForSink(
   { ports, options }: Call<SummaryOptions, Ports & SinkPorts>,
   { notifications }: Config,
   sink: SinkSettings,
-  allSchedules: readonly ScheduleWeek[],
+  whole: Week,
   monitor: Monitor,
 ): Promise<SinkSummary> {
   const { name, type } = sink;
   const getsAlertsOf = routeOf(sink, notifications);
-  const week = judgeWeek(allSchedules.filter(getsAlertsOf), monitor);
+  const gone = whole.gone.filter((key) => getsAlertsOf({ key, labels: {} }));
+  const week = judgeWeek(whole.schedules.filter(getsAlertsOf), monitor, gone);
   const notification = notificationOf(week, notifications?.cluster);
   const error = options.dryRun ? null : await send(ports, sink, notification);
   const sent = !options.dryRun && error === null;
@@ -206,7 +229,7 @@ export function sendSummary(call: Call<SummaryOptions, Ports & SinkPorts>): Prom
       const chats = chatSinks(evaluation, call.options);
       const { week, monitor, diagnostics } = await readWeek(evaluation, changeSet, call.ports.env);
       const sinks = await Promise.all(
-        chats.map((sink) => summarizeForSink(call, config, sink, week.schedules, monitor)),
+        chats.map((sink) => summarizeForSink(call, config, sink, week, monitor)),
       );
       const text = plainText(notificationOf(week, config.notifications?.cluster));
       return {

@@ -73,8 +73,8 @@ function packPauses(pauses: SinkState['pauses'] = {}): SinkState['pauses'] {
 
 function encode({ sinks, sendingUntil, incompleteSince }: NotificationState): string {
   const used = [...sinks].filter(
-    ([, { alerts, failingSince, overflow, pauses, reportedGap }]) =>
-      alerts[0] ?? failingSince ?? overflow ?? reportedGap ?? packPauses(pauses),
+    ([, { alerts, failingSince, overflow, pauses, reportedGap, reportedUnread }]) =>
+      alerts[0] ?? failingSince ?? overflow ?? reportedGap ?? reportedUnread ?? packPauses(pauses),
   );
   const packed = used.map(([name, { alerts, pauses, ...sink }]) => ({
     name,
@@ -83,6 +83,7 @@ function encode({ sinks, sendingUntil, incompleteSince }: NotificationState): st
     failingSince: sink.failingSince,
     retryAt: sink.retryAt,
     reportedGap: sink.reportedGap,
+    reportedUnread: sink.reportedUnread,
     alerts: alerts.map(pack),
     losses: packLosses(alerts),
     resumed: packTimes(alerts.map(({ resumedAt }) => resumedAt)),
@@ -118,6 +119,7 @@ function decode(text: string): NotificationState | undefined {
     failingSince: maybe,
     retryAt: maybe,
     reportedGap: maybe,
+    reportedUnread: maybe,
     alerts: z.array(alert),
     losses: z.optional(z.record(z.string(), time)),
     resumed: sharedTimes,

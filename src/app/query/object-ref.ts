@@ -18,7 +18,7 @@ export interface ObjectRef {
 }
 
 /** A command that supports forecast-only kinds passes the enabled ones. */
-type Nameable = Registry & { readonly forecastKinds?: readonly ForecastKind[] };
+export type Nameable = Registry & { readonly forecastKinds?: readonly ForecastKind[] };
 
 function shortForms({ plural, singular, kind, shortNames }: ResourceType): readonly string[] {
   return [plural, singular, kind.toLowerCase(), ...shortNames];

@@ -30,6 +30,8 @@ interface Budget {
   readonly leftMs: () => number;
   /** The part of it that reading may use. */
   readonly readingMs: () => number;
+  /** Notifications get their reserve even if the tick has used it up, so that chats can hear of that. */
+  readonly notifyingMs: () => number;
 }
 
 /** The health, and the writes that it has started. Notifications must not wait for those. */
@@ -80,7 +82,8 @@ function healthBudget({ session, lease, elapsedMs }: AfterRequest): Budget {
   const { healthTimeMs = Number.POSITIVE_INFINITY } = session.config;
   const reservedMs = lease ? Math.min(RESERVED_MS, healthTimeMs / 2) : 0;
   const leftMs = (): number => healthTimeMs - elapsedMs();
-  return { leftMs, readingMs: () => leftMs() - reservedMs };
+  const extraMs = Math.max(0, reservedMs - leftMs());
+  return { leftMs, readingMs: () => leftMs() - reservedMs, notifyingMs: () => leftMs() + extraMs };
 }
 
 function outOfTime(unfinished: string, severity: Diagnostic['severity'] = 'warning'): Diagnostic {
@@ -156,7 +159,7 @@ async function readAndStoreHealth(
 async function sendNotifications(
   request: AfterRequest,
   { outcome, lag }: TickResult,
-  { leftMs }: Budget,
+  { notifyingMs: leftMs }: Budget,
   health: () => Promise<HealthStep>,
 ): Promise<NotifyResult | undefined> {
   const { lease, notifies } = request;

@@ -186,7 +186,7 @@ export async function healthAfterTick(request: HealthRequest): Promise<TickHealt
   const metadata = listedMetadata(schedules);
   const rows = reading.rows.map((row) => ({ ...row, metadata: metadata.get(keyId(row.key)) }));
   // A manifest that cannot be parsed hides its schedules, which must not count as deleted.
-  const deleted = applied.failedReads ? [] : deletedHistories(session.history, reread, metadata);
+  const deleted = applied.failedReads ? [] : deletedHistories(session, reread, metadata);
   return {
     health: [...rows, ...stillHealthy],
     complete: reading.hasAllRuns && warnings.length === 0 && !applied.failedReads,

@@ -5,8 +5,11 @@
 
 import type { StoredHistory } from '#app/history/open-history.ts';
 import type { HistoryUpdates } from '#app/history/save-history.ts';
+import type { Session } from '#app/load/session.ts';
 import { incompleteReason, typeId } from '#core/model/observed.ts';
 import { compareKeys, keyId } from '#core/object/key.ts';
+import { goneHistory } from '#health/history/gone.ts';
+import type { ScheduleHistory } from '#health/history/records.ts';
 import { keyOfId } from '#health/notify/alerts.ts';
 import type { ScheduleHealth } from '#health/status/health.ts';
 import type { Tick } from './tick.ts';
@@ -26,20 +29,32 @@ function isDeleted(id: string, { observed }: Tick, existing: ReadonlyMap<string,
 }
 
 /**
- * Removes the histories of schedules that no longer exist.
+ * The stored histories of the schedules that no longer exist, by `keyId`. A damaged one is undefined.
  * @param existing the listed schedules, by `keyId`
  */
-export function deletedHistories(
+export function historiesOfDeleted(
   history: StoredHistory | undefined,
   tick: Tick,
   existing: ReadonlyMap<string, unknown>,
-): HistoryUpdates {
+): readonly (readonly [string, ScheduleHistory | undefined])[] {
   // These schedules exist, but this tick does not handle them.
   const unselected = new Set(tick.leftOut.map(keyId));
-  // `homes` maps each schedule with a stored history to its page.
-  const storedIds = [...(history?.homes.keys() ?? [])];
-  const deleted = storedIds.filter((id) => !unselected.has(id) && isDeleted(id, tick, existing));
-  return new Map(deleted.map((id) => [id, undefined]));
+  return [...(history?.histories ?? [])].filter(
+    ([id]) => !unselected.has(id) && isDeleted(id, tick, existing),
+  );
+}
+
+/** Reduces those histories to what the weekly summary needs, and later removes them. */
+export function deletedHistories(
+  { history, now }: Pick<Session, 'history' | 'now'>,
+  tick: Tick,
+  existing: ReadonlyMap<string, unknown>,
+): HistoryUpdates {
+  const updates = historiesOfDeleted(history, tick, existing).flatMap(([id, stored]) => {
+    const left = stored && goneHistory(stored, now);
+    return left !== undefined && left === stored ? [] : [[id, left] as const];
+  });
+  return new Map(updates);
 }
 
 /**

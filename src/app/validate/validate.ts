@@ -44,6 +44,7 @@ import {
 } from './check-object.ts';
 import { groupDeadlineWarnings } from './group-deadlines.ts';
 import { renderedFindings, serverChecks } from './rendered-findings.ts';
+import { successGapWarnings } from './success-gaps.ts';
 import { withObsoleteAsErrors } from './unknown-kind.ts';
 
 export type ValidateOptions = CommonOptions &
@@ -252,6 +253,7 @@ async function validateManifests(
     ...objects.flatMap((object) => admission.check(object, reported)),
     ...admission.unbound,
     ...groupDeadlineWarnings(objects, context),
+    ...successGapWarnings(objects, context),
     ...backupReferenceWarnings(context.references),
     ...selectAdvice(valid.flatMap((object) => riskySettingNotes(object, context))),
   ].sort(compareDiagnostics);

@@ -69,6 +69,7 @@ const COMMAND_HINTS: readonly (readonly [RegExp, string])[] = [
   [/^(upgrade|update|setup|init)$/, 'minutehand install, which also upgrades'],
   [/^uninstall$/, 'helm uninstall minutehand -n minutehand'],
   [/^(pause|stop)$/, 'minutehand suspend KIND/NAME'],
+  [/^(silence|snooze|unmute)$/, 'minutehand mute KIND/NAME --for DURATION, or --for 0 to end it'],
   [/^(apply|edit|patch|delete)$/, 'kubectl to change objects, and minutehand diff to preview the effect'],
 ];
 

@@ -1,11 +1,10 @@
-import { switchFlag } from '#cli/args/flags.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import {
   changeSuspension,
   SCHEDULE_ARGUMENTS,
+  SELECT_ALL_FLAGS,
   SELECTION_HELP,
   SUSPENSION_EXIT_CODES,
-  SUSPENSION_FLAGS,
 } from '#cli/suspension.ts';
 import { suspendedText } from '#render/manual/suspension-text.ts';
 
@@ -36,14 +35,7 @@ there.`,
     'Validate the change on the API server without storing it': 'suspend cj/nightly -n shop --dry-run=server',
   },
   exitCodes: SUSPENSION_EXIT_CODES,
-  flags: {
-    ...SUSPENSION_FLAGS,
-    'all-namespaces': {
-      ...SUSPENSION_FLAGS['all-namespaces'],
-      brief: 'With -l or --all, select in all namespaces',
-    },
-    all: switchFlag("Select all schedules except Minutehand's own CronJobs; on a cluster, it needs -n or -A"),
-  },
+  flags: SELECT_ALL_FLAGS,
   positional: SCHEDULE_ARGUMENTS,
   run(flags, io, args) {
     return changeSuspension(flags, io, args, {

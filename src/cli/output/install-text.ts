@@ -30,8 +30,14 @@ function waitText({ type, alertAfterSeconds, defaultWait }: AlertSummary): strin
 }
 
 function sinkText(sink: AlertSummary): string {
-  const excluded = sink.excludeNamespaces.join(' ');
-  return excluded === '' ? waitText(sink) : `${waitText(sink)}, except for the namespaces ${excluded}`;
+  const { name, namespaces, selector, excludeNamespaces } = sink;
+  const parts = [
+    waitText(sink),
+    namespaces && `for the namespaces ${namespaces.join(' ')}`,
+    selector && `for the labels ${selector}`,
+    excludeNamespaces.length > 0 && `except for the namespaces ${excludeNamespaces.join(' ')}`,
+  ];
+  return `${name}: ${parts.filter(Boolean).join(', ')}`;
 }
 
 function defaultWaitLines({ alerts }: ReleaseSummary): readonly string[] {

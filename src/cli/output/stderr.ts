@@ -12,7 +12,7 @@ import type { Io } from '#cli/io.ts';
 import { maskText, newMask } from '#core/mask/mask.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { plural } from '#core/text/plural.ts';
-import { shellQuote } from '#core/text/shell-quote.ts';
+import { shell, shellQuote } from '#core/text/shell-quote.ts';
 import { diagnosticsText } from '#render/diagnostics/diagnostic-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { fitMessage } from '#render/text/wrap.ts';
@@ -95,7 +95,7 @@ function namespaceFix({ argv = [] }: Io, { namespace }: NamespaceNeeded): readon
   const end = argv.includes('--') ? argv.indexOf('--') : argv.length;
   const words = argv.toSpliced(end, 0, '-n', namespace);
   const hasSecret = words.some((word) => maskText(word, newMask()) !== word);
-  if (hasSecret) return [`fix: repeat the command with -n ${namespace}`];
+  if (hasSecret) return [shell`fix: repeat the command with -n ${namespace}`];
   return [`fix: run minutehand ${words.map(shellQuote).join(' ')}`];
 }
 

@@ -3,6 +3,7 @@
 import { ALERT_AFTER_ANNOTATION, MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
 import { MUTE_ANNOTATION, mutedUntil } from '#core/object/mute.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { MAX_SUCCESS_GAP_ANNOTATION } from '#core/object/success-gap.ts';
 import { plural } from '#core/text/plural.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { TIME_EXAMPLES } from '#core/time/written-time.ts';
@@ -36,6 +37,7 @@ const mute: Check = (value, key) =>
 const CHECKS: Readonly<Record<string, Check>> = {
   [MAX_DURATION_ANNOTATION]: duration('90m or 36h', 1),
   [ALERT_AFTER_ANNOTATION]: duration('0s, 2h or 3d', 0),
+  [MAX_SUCCESS_GAP_ANNOTATION]: duration('90m or 26h', 1),
   [MUTE_ANNOTATION]: mute,
 };
 

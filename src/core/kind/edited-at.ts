@@ -6,6 +6,7 @@ import {
 } from '#core/object/annotations.ts';
 import { MUTE_ANNOTATION } from '#core/object/mute.ts';
 import type { JsonObject, KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
+import { MAX_SUCCESS_GAP_ANNOTATION } from '#core/object/success-gap.ts';
 import { readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
@@ -16,6 +17,7 @@ export const REPORTING_ANNOTATIONS = [
   MUTE_ANNOTATION,
   ALERT_AFTER_ANNOTATION,
   MAX_DURATION_ANNOTATION,
+  MAX_SUCCESS_GAP_ANNOTATION,
   NOTE_ANNOTATION,
 ];
 

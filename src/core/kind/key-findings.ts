@@ -1,5 +1,6 @@
 import { ANNOTATION_PREFIX, NOTE_ANNOTATION } from '#core/object/annotations.ts';
 import {
+  DATA_ANNOTATIONS,
   isKnownAnnotation,
   KNOWN_ANNOTATIONS,
   KNOWN_LABELS,
@@ -27,6 +28,12 @@ function suggestName(name: string, known: readonly string[]): string | undefined
   return nearestName(name, known) ?? byWords ?? byStart(6) ?? byStart(3);
 }
 
+/** The first match wins, and `max-gap` on a claim is not the key of a schedule. */
+function likelyNames(kind: string): readonly string[] {
+  const holdsData = kind === 'PersistentVolumeClaim' || kind === 'StatefulSet';
+  return [...(holdsData ? DATA_ANNOTATIONS : []), ...KNOWN_ANNOTATIONS, ...KNOWN_LABELS];
+}
+
 function homeOf(name: string): Field | undefined {
   if (isKnownAnnotation(name)) return 'annotations';
   return KNOWN_LABELS.includes(name) ? 'labels' : undefined;
@@ -44,8 +51,7 @@ function keyProblem(
   const noun = field.slice(0, -1);
   if (home === undefined) {
     const meant =
-      intendedSchedulingKey(name, metadata[field]?.[key]) ??
-      suggestName(name, allowed ?? [...KNOWN_ANNOTATIONS, ...KNOWN_LABELS]);
+      intendedSchedulingKey(name, metadata[field]?.[key]) ?? suggestName(name, allowed ?? likelyNames(kind));
     const what = `unknown ${noun} ${key.slice(0, 120)}`;
     if (meant === undefined) return { what, fix: 'remove it, or use a prefix of your own' };
     const place = homeOf(meant) === field ? '' : ` in metadata.${homeOf(meant)}`;

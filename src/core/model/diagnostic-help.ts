@@ -41,6 +41,8 @@ export const DIAGNOSTIC_HELP = {
   NameTooLong: 'The name is too long for the objects that are named after it.',
   InvalidTimestamp: 'A timestamp is not in RFC 3339 format.',
   DeadlineBelowGrace: 'A deadline is shorter than the grace period.',
+  SuccessGapUnusable:
+    'A max-success-gap cannot be checked, or is not longer than the time between two slots.',
   DeadlineTooShort: 'A starting deadline can pass while a slot waits.',
   ShortTimeToLive: 'Runs may be deleted before their slots are recorded.',
   UnknownManager: 'The managedBy value of a Job looks like a misspelling of the one that Minutehand handles.',

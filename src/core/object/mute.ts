@@ -1,4 +1,4 @@
-import type { Instant } from '#core/time/instant.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { parseTime } from '#core/time/written-time.ts';
 import type { KubeObject } from './object.ts';
 
@@ -8,6 +8,17 @@ export const MUTE_ANNOTATION = 'minutehand.dev/mute';
 export function mutedUntil(value = 'false'): number | undefined {
   if (value === 'true') return Number.POSITIVE_INFINITY;
   return value === 'false' ? Number.NEGATIVE_INFINITY : parseTime(value);
+}
+
+/** Such as `muted until 2027-03-01T08:00:00Z`. Undefined unless the schedule is muted now. */
+export function muteText(metadata: KubeObject['metadata'] | undefined, now: Instant): string | undefined {
+  if (!isMuted(metadata, now)) return undefined;
+  const end = muteEnd(metadata);
+  return end === undefined ? 'muted without an end' : `muted until ${formatInstant(end)}`;
+}
+
+export function muteEnd(metadata: KubeObject['metadata'] | undefined): Instant | undefined {
+  return parseTime(metadata?.annotations?.[MUTE_ANNOTATION] ?? '');
 }
 
 export function isMuted(metadata: KubeObject['metadata'] | undefined, now: Instant): boolean {

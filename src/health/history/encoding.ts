@@ -83,14 +83,20 @@ export function packTests(tests: readonly TestRecord[]): readonly unknown[] {
 }
 
 export function packHistory(history: ScheduleHistory): readonly unknown[] {
-  const { uid, version, unknownSince, series, tests = [] } = history;
+  const { uid, version, unknownSince, series, tests = [], suspension } = history;
   const doubts = history.doubts?.map(({ id, seenAt, isNew }) => [id, seenAt, Number(isNew)]);
   const causes: string[] = [];
   const packed = series.map((one) => packSeries(one, causes));
   const fields = [uid, version, packed, causes, unknownSince, packLogs(series)];
-  if (tests.length === 0) return withoutTrailingNulls([...fields, doubts]);
-  // Releases up to 0.6.0 ignore the tests, but reject null for the doubts. A last field says that those are unchecked.
-  return withoutTrailingNulls([...fields, doubts ?? [], packTests(tests), doubts ? undefined : 1]);
+  if (tests.length === 0 && suspension === undefined) return withoutTrailingNulls([...fields, doubts]);
+  // The format has no null for the doubts, so a field after the tests says that they are unchecked.
+  return withoutTrailingNulls([
+    ...fields,
+    doubts ?? [],
+    packTests(tests),
+    doubts ? undefined : 1,
+    suspension === 'parked' ? 0 : suspension,
+  ]);
 }
 
 class Damaged extends Error {}
@@ -198,13 +204,16 @@ function unpackTests(packed: unknown): readonly TestRecord[] {
 /** Returns undefined if the value is damaged. zod would take several times as long for a large cluster. */
 export function unpackHistory(packed: unknown): ScheduleHistory | undefined {
   try {
-    const [uid, version, series, causes, unknownSince, logs, doubts, tests, isUnchecked] = list(packed);
+    const [uid, version, series, causes, unknownSince, logs, doubts, tests, isUnchecked, suspension] =
+      list(packed);
+    const testRecords = tests === undefined ? [] : unpackTests(tests);
     const texts = list(causes).map(text).map(withoutStoredTrace);
     return {
       uid: text(uid),
       version: text(version),
       unknownSince: timeAfter(0, unknownSince),
-      ...(tests !== undefined && { tests: unpackTests(tests) }),
+      ...(testRecords.length > 0 && { tests: testRecords }),
+      ...(suspension !== undefined && { suspension: timeAfter(0, suspension) || 'parked' }),
       ...(doubts !== undefined && !isUnchecked && { doubts: list(doubts).map(unpackDoubt) }),
       series: withLogs(
         list(series).map((one) => unpackSeries(one, texts)),

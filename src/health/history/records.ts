@@ -73,6 +73,8 @@ export interface ScheduleHistory {
   readonly version: string;
   /** The time since which its health has been `unknown`. */
   readonly unknownSince: Instant | undefined;
+  /** Since when ticks have found it suspended. It is `parked` if they have not seen it running before. */
+  readonly suspension?: Instant | 'parked' | undefined;
   /** Undefined until a tick has checked the next run in full. */
   readonly doubts?: readonly DoubtRecord[] | undefined;
   /** The first is the one that summaries describe. */

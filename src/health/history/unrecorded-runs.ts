@@ -3,18 +3,24 @@
 import { timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { exceedsSuccessGap } from '#core/object/success-gap.ts';
 import { enumerateSlots } from '#core/slot/search.ts';
 import { withoutLowerBound } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { hasResult, type ScheduleHistory } from './records.ts';
+import { lastSuccessOf } from './summary.ts';
 
 /** With more new slots than this, listing the namespace is preferred to getting their runs by name. */
 const MAX_LOOKUPS = 3;
 
-/** Whether the schedule is unchanged since it was found healthy or suspended, and no slot has been due since. */
+/**
+ * Whether the schedule is unchanged since it was found healthy or suspended, no slot has been due since, and its
+ * `max-success-gap` has not passed.
+ */
 export function isSettled(history: ScheduleHistory, { metadata }: KubeObject, now: Instant): boolean {
   return (
     history.version === metadata.resourceVersion &&
+    !exceedsSuccessGap(metadata, lastSuccessOf(history), now) &&
     history.series.every(
       ({ next = Infinity, records }) => now < next && !records.some(({ names }) => names !== undefined),
     )

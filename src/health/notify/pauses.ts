@@ -1,7 +1,8 @@
-/** Reports long pauses of backups, and half a hand-back, to a chat. A pause is not an alert: it has no wait and no recovery. */
+/** Reports long pauses to a chat: those of Plans weekly, and others once. A pause is not an alert, and has no recovery. */
 
 import { hash32 } from '#core/object/hash.ts';
 import { keyId } from '#core/object/key.ts';
+import { lazy } from '#core/object/memoized.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
@@ -15,15 +16,18 @@ export type ReportedPauses = Readonly<Record<string, Instant>>;
 /** The records fit between the space for alerts and the limit of an annotation. */
 const SPACE_SHARE = 0.05;
 const RECORD_BYTES = 24;
+/** Other schedules keep their records while they are suspended, so they must leave room for Plans. */
+const OTHERS_SHARE = 0.8;
 
 function pauseId(key: ObjectKey): string {
   return String(hash32(keyId(key)));
 }
 
-function pauseText(key: ObjectKey, { since, isSuspended, isHalfHandedBack }: Pause): string {
+function pauseText(key: ObjectKey, { since, isSuspended, isBackup, isForecastOnly }: Pause): string {
   const resume = shell`minutehand resume ${key.kind.toLowerCase()}/${key.name} -n ${key.namespace}`;
-  if (isHalfHandedBack)
-    return `every run since ${formatInstant(since)} was skipped, because it is no longer handed over but still suspended; run ${resume}`;
+  const remedy = isForecastOnly ? 'resume it in its manifest' : `run ${resume}`;
+  if (!isBackup)
+    return `it has been suspended since ${formatInstant(since)}; if that is not intended, ${remedy}`;
   const advice = isSuspended
     ? `it is suspended; run ${resume}`
     : 'its slots are excluded; check minutehand.dev/except';
@@ -61,14 +65,33 @@ export function duePauses(
   isWhole: boolean,
 ): { readonly events: readonly AlertEvent[]; readonly kept: ReportedPauses } {
   const current = new Map(currentPauses(view).map((event) => [pauseId(event.key), event]));
+  const isOfBackup = ({ key }: AlertEvent): boolean =>
+    view.observations.get(keyId(key))?.longPause?.isBackup === true;
+  const judged = lazy(
+    () =>
+      new Set(
+        [...view.observations.values()].flatMap(({ key, reason }) =>
+          reason === 'Unreadable' ? [] : pauseId(key),
+        ),
+      ),
+  );
   const records = Object.entries(before ?? {}).filter(([id, at]) => {
     const age = view.now - at;
-    const mayContinue = current.has(id) || !isWhole;
-    return age < LONG_PAUSE_SECONDS || (mayContinue && age < remindSeconds);
+    const event = current.get(id);
+    if (age < LONG_PAUSE_SECONDS) return true;
+    // An incomplete read does not show that the pause has ended.
+    if (event === undefined) return !isWhole && !judged().has(id);
+    // A record from before this pause began is of an earlier one.
+    return isOfBackup(event) ? age < remindSeconds : at > event.since;
   });
   for (const [id] of records) current.delete(id);
-  const room = Math.max(0, (view.bytes * SPACE_SHARE) / RECORD_BYTES - records.length);
-  return { events: [...current.values()].slice(0, room), kept: Object.fromEntries(records) };
+  const room = (share: number, used: number): number =>
+    Math.max(0, (view.bytes * SPACE_SHARE * share) / RECORD_BYTES - used);
+  const plans = [...current.values()].filter(isOfBackup).slice(0, room(1, records.length));
+  const others = [...current.values()]
+    .filter((event) => !isOfBackup(event))
+    .slice(0, room(OTHERS_SHARE, records.length + plans.length));
+  return { events: [...plans, ...others], kept: Object.fromEntries(records) };
 }
 
 /** Records the pauses among the events that a sink has received. */

@@ -1,25 +1,44 @@
 /** Decides which open alerts a chat is reminded of, and when. */
 
-import { TICK_SECONDS } from '#core/time/units.ts';
-import { isFinalFailure } from '#health/status/freeze.ts';
-import { LONG_PAUSE_SECONDS } from '#health/status/health.ts';
+import { type Instant, later } from '#core/time/instant.ts';
+import { DAY, TICK_SECONDS, WEEK } from '#core/time/units.ts';
 import type { Alert, View } from './alerts.ts';
 import { isCatchingUp } from './urgency.ts';
 
-/**
- * A job whose last run has succeeded needs no reminder. Nor does a dip in size, which is often intended, or a failure
- * that no run will follow.
- */
+/** A job whose last run has succeeded needs no reminder. Nor does a dip in size, which is often intended. */
 export function needsReminders({ id, reason }: Alert, { observations }: View): boolean {
   const seen = observations.get(id);
   const isDip = seen?.health === 'unknown' && seen.hasOnlyDips === true;
-  return reason !== 'FailingIntermittently' && !isDip && !isFinalFailure(reason, seen?.freeze);
+  return reason !== 'FailingIntermittently' && !isDip;
+}
+
+/** How many of these have passed at this age: the start, one day, three days, and each whole week. */
+function stepsAt(age: number): number {
+  return [0, DAY, 3 * DAY].filter((step) => age >= step).length + Math.max(0, Math.floor(age / WEEK));
+}
+
+/** Whether the alert has had a new run since `remindedAt`, or its time without one has reached a further step. */
+function hasReachedStep({ id, since, announcedAt = since }: Alert, view: View, remindedAt: Instant): boolean {
+  const seen = view.observations.get(id);
+  // Retention deletes older Backups every day, so a loss of data is urgent for as long as it lasts.
+  if (seen?.latestLoss !== undefined || seen?.reason === 'BackupLost') return true;
+  const start = later(announcedAt, seen?.lastStart);
+  return stepsAt(view.now - start) > stepsAt(Math.max(remindedAt, announcedAt) - start);
+}
+
+/** The end of a sink's interval. All of its alerts share that timer, so that their reminders share a message. */
+export interface ReminderRound {
+  /** The start of the interval. */
+  readonly remindedAt: Instant;
+  /** The configuration sets no interval, so reminders without news become rare. */
+  readonly backsOff: boolean;
 }
 
 /** Marks the alert's reminder as due. It stays due until it is sent or no longer needed. */
-export function withDueReminder(alert: Alert, view: View, isDue: boolean): Alert {
+export function withDueReminder(alert: Alert, view: View, round: ReminderRound | undefined): Alert {
   const isOpen = alert.progress === 'sent' && alert.ending === undefined;
   if (!isOpen || !needsReminders(alert, view)) return { ...alert, reminderDueAt: undefined };
+  const isDue = round !== undefined && (!round.backsOff || hasReachedStep(alert, view, round.remindedAt));
   return isDue ? { ...alert, reminderDueAt: alert.reminderDueAt ?? view.now } : alert;
 }
 
@@ -35,13 +54,6 @@ function awaitsCurrentRun({ id, reminderDueAt, resumedAt }: Alert, view: View): 
   );
 }
 
-/** No run can end the alert during an exclusion. */
-function awaitsEndOfExclusion({ id, reason, reminderDueAt }: Alert, { observations, now }: View): boolean {
-  if (reason !== 'RunFailed' || !observations.get(id)?.isExcluded) return false;
-  return now - (reminderDueAt ?? now) < LONG_PAUSE_SECONDS;
-}
-
 export function isReminderReady(alert: Alert, view: View): boolean {
-  if (alert.reminderDueAt === undefined) return false;
-  return !awaitsCurrentRun(alert, view) && !awaitsEndOfExclusion(alert, view);
+  return alert.reminderDueAt !== undefined && !awaitsCurrentRun(alert, view);
 }

@@ -12,12 +12,9 @@ import type { Freeze, RunFacts } from './health.ts';
 
 /**
  * A schedule is frozen if an exclusion covers the present and drops a slot. An exclusion of each night from 22:00 to
- * 06:00 does not freeze a job that runs at noon, so it only sets `isExcluded`.
+ * 06:00 does not freeze a job that runs at noon.
  */
-export function findFreeze(
-  timing: Timing | undefined,
-  now: Instant,
-): Pick<RunFacts, 'freeze' | 'isExcluded'> {
+export function findFreeze(timing: Timing | undefined, now: Instant): Pick<RunFacts, 'freeze'> {
   if (!timing?.calendar?.exclusions.length) return {};
   // Slots from before the schedule's creation or last edit count too.
   const withPastSlots = withoutLowerBound(timing);
@@ -34,8 +31,8 @@ export function findFreeze(
   // A slot is in this exclusion, and not in an earlier one, if the exclusion that covers it also ends at `until`.
   const isInThisExclusion = (slot: Instant | undefined): boolean =>
     slot !== undefined && slot < until && firstOpenTime(withoutFirstAndLastDate, slot) === until;
-  if (!nearestSlots.some(isInThisExclusion)) return { isExcluded: true };
-  return { isExcluded: true, freeze: { state: 'frozen', until } };
+  if (!nearestSlots.some(isInThisExclusion)) return {};
+  return { freeze: { state: 'frozen', until } };
 }
 
 /** Whether the last run of an ended schedule has failed, so that no later run can resolve the failure. */

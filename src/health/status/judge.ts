@@ -243,6 +243,11 @@ function judgeCoverage(judged: Judged): Diagnosis {
     : SUCCEEDED;
 }
 
+function lastStartOf({ runs, absence, handled }: RunSeries): Instant | undefined {
+  // With this `absence`, each handled slot has had a run, even if that is gone.
+  return latestOf([...runs.map(startOfRun), absence === 'failure' ? handled : undefined]);
+}
+
 /** @param isUnhealthy also counts the failures if no failed run is left */
 export function runFactsOf(
   series: RunSeries,
@@ -257,7 +262,7 @@ export function runFactsOf(
     lastSuccess,
     consecutiveFailures,
     activeRun,
-    ...(hasStreak && streakOf(series, outcomes, context)),
+    ...(hasStreak && { ...streakOf(series, outcomes, context), lastStart: lastStartOf(series) }),
   };
 }
 

@@ -1,17 +1,16 @@
-/**
- * Finds a backup schedule whose slots have all been suspended or excluded for long, and any schedule that half a hand-back
- * has left suspended. Its health does not change.
- */
+/** Finds schedules that have been paused for over a week. Their health does not change. */
 
 import { timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
-import { FIELD_MANAGER, fieldOwners } from '#core/kind/writer.ts';
+import { type AnyEntry, asDecidedEntry } from '#core/forecast/entries.ts';
 import { firstOpenTime } from '#core/slot/calendar/excluded-time.ts';
 import { withDroppedSlots } from '#core/slot/calendar/holidays.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, later, latestOf } from '#core/time/instant.ts';
+import { hasRunIn } from '#health/history/gone.ts';
+import type { ScheduleHistory } from '#health/history/records.ts';
 import {
   type Diagnosis,
   type HealthContext,
@@ -38,15 +37,8 @@ function startOfLongExclusion(timing: Timing, after: Instant, now: Instant): Ins
   return end - first >= LONG_PAUSE_SECONDS ? first : undefined;
 }
 
-/** If Minutehand manages the whole kind, it records every slot, and a suspension is an ordinary pause. */
-function wasHandedBack({ kind, schedule, isLeftToOthers }: Entry): boolean {
-  const { handover } = kind.rules;
-  if (handover === undefined || isLeftToOthers === undefined) return false;
-  const [owners] = fieldOwners(schedule.object, [handover.slotField]);
-  return owners?.managers.join() === FIELD_MANAGER;
-}
-
-export function findLongPause(
+/** A Plan counts from its first slot without a backup, whether it is suspended or its slots are excluded. */
+export function findBackupPause(
   entry: Entry,
   health: Diagnosis & RunFacts,
   context: HealthContext,
@@ -54,17 +46,37 @@ export function findLongPause(
   const { schedule, decision } = entry;
   const timing = timingOf(decision);
   const isSuspended = health.reason === 'Suspended';
-  const isBackup = schedule.restoreEvidence !== undefined;
-  const isHalfHandedBack = !isBackup && isSuspended && wasHandedBack(entry);
-  if (!(isBackup || isHalfHandedBack) || timing === undefined) return undefined;
+  if (schedule.restoreEvidence === undefined || timing === undefined) return undefined;
   if (!isSuspended && !timing.calendar?.exclusions.length) return undefined;
-  const last = isHalfHandedBack ? schedule.anchor : (lastActiveSlot(entry, context) ?? health.lastSuccess);
-  const after = later(last, createdAt(schedule.object));
+  const after = later(lastActiveSlot(entry, context) ?? health.lastSuccess, createdAt(schedule.object));
   if (after === undefined) return undefined;
   const slots = withoutLowerBound(timing);
   const since = isSuspended
     ? firstAfter(withDroppedSlots(slots), after)
     : startOfLongExclusion(slots, after, context.now);
   if (since === undefined || context.now - since <= LONG_PAUSE_SECONDS) return undefined;
-  return { since, isSuspended, ...(isHalfHandedBack && { isHalfHandedBack }) };
+  return { since, isSuspended, isBackup: true };
+}
+
+/** The next value of a history's `suspension`. Any tick that finds the schedule resumed ends it, as each morning does. */
+export function recordSuspension(
+  stored: ScheduleHistory | undefined,
+  { reason }: Diagnosis,
+  now: Instant,
+): ScheduleHistory['suspension'] {
+  if (reason !== 'Suspended') return undefined;
+  if (stored?.suspension !== undefined) return stored.suspension;
+  return stored && hasRunIn(stored, { from: 0, to: Infinity }) ? now : 'parked';
+}
+
+/** Any other schedule counts from its suspension, if ticks have seen it running before. */
+export function findSuspension(
+  entry: AnyEntry,
+  suspension: ScheduleHistory['suspension'],
+  now: Instant,
+): Pause | undefined {
+  if (typeof suspension !== 'number' || now - suspension < LONG_PAUSE_SECONDS) return undefined;
+  const own = asDecidedEntry(entry);
+  if (own?.schedule.restoreEvidence !== undefined) return undefined;
+  return { since: suspension, isSuspended: true, isBackup: false, isForecastOnly: own === undefined };
 }

@@ -2,6 +2,7 @@ import { toObjectDocument } from '#core/change/change-document.ts';
 import { toVerificationDocument } from '#core/kind/restore-evidence.ts';
 import { maskText, newMask } from '#core/mask/mask.ts';
 import { toLogTailDocument } from '#core/model/container-log.ts';
+import { isMuted, muteEnd } from '#core/object/mute.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { Installer } from '#core/text/install-advice.ts';
 import { formatInstant, formatOrNull, type Instant } from '#core/time/instant.ts';
@@ -61,6 +62,7 @@ export function* scheduleDocuments({
       next: formatOrNull(row.next),
       ...(row.freeze?.state === 'frozen' && { frozenUntil: formatInstant(row.freeze.until) }),
       ...(row.freeze?.state === 'ended' && { hasEnded: true }),
+      ...(isMuted(row.metadata, now) && { mute: { until: formatOrNull(muteEnd(row.metadata)) } }),
       ...(row.verification && { verification: toVerificationDocument(row.verification) }),
       ...(warnings.length > 0 && { warnings }),
       ...toHistoryDocument(row.history, isWhole),

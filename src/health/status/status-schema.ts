@@ -23,6 +23,7 @@ function statusSchema() {
     next: z.nullable(time()),
     frozenUntil: z.optional(time()),
     hasEnded: z.optional(z.boolean()),
+    mute: z.optional(z.strictObject({ until: z.nullable(time()) })),
     verification: z.optional(
       z.strictObject({
         backup: z.string(),

@@ -27,6 +27,8 @@ export interface WeekDocument extends Pick<Week, 'verdict' | 'counts'> {
   /** The gaps of an hour or more in the ticks, oldest first. */
   readonly gaps: readonly { readonly from: string; readonly to: string; readonly routine: boolean }[];
   readonly schedules: readonly ScheduleWeekDocument[];
+  /** The schedules that ran in the week, and no longer exist. */
+  readonly gone: readonly ObjectKey[];
 }
 
 function testFields({ newest, failed }: NonNullable<ScheduleWeek['tests']>) {
@@ -70,5 +72,6 @@ export function toWeekDocument(week: Week): WeekDocument {
     verdict,
     counts,
     schedules: schedules.map(toScheduleDocument),
+    gone: week.gone,
   };
 }

@@ -3,6 +3,7 @@
 import { isRoutine } from '#core/model/gap.ts';
 import { type Period, sharedSeconds } from '#core/model/period.ts';
 import { compareKeys } from '#core/object/key.ts';
+import type { ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { hasHarm } from './incidents.ts';
 import { weekBefore } from './period.ts';
@@ -49,6 +50,8 @@ export interface Week extends Period, Monitor {
   readonly counts: WeekCounts;
   /** Worst first. */
   readonly schedules: readonly ScheduleWeek[];
+  /** The schedules that ran in the week, and no longer exist. A deletion is often intended, so it is no problem. */
+  readonly gone: readonly ObjectKey[];
 }
 
 export function hasProblem({ counts, problem, tests }: ScheduleWeek): boolean {
@@ -99,7 +102,11 @@ function verdictOf(
   return counts.succeeded === 0 ? 'idle' : 'good';
 }
 
-export function judgeWeek(schedules: readonly ScheduleWeek[], monitor: Monitor): Week {
+export function judgeWeek(
+  schedules: readonly ScheduleWeek[],
+  monitor: Monitor,
+  gone: readonly ObjectKey[] = [],
+): Week {
   const counts = noCounts();
   const names = Object.keys(counts) as (keyof WeekCounts)[];
   for (const schedule of schedules) for (const name of names) counts[name] += schedule.counts[name];
@@ -109,5 +116,6 @@ export function judgeWeek(schedules: readonly ScheduleWeek[], monitor: Monitor):
     verdict: verdictOf(schedules, counts, monitor),
     counts,
     schedules: schedules.toSorted(compareWorst),
+    gone: gone.toSorted(compareKeys),
   };
 }

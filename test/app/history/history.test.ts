@@ -192,7 +192,7 @@ describe('what is recorded', () => {
     ]);
   });
 
-  test('a deleted schedule loses its history, and a new one with its name starts without', async () => {
+  test('a deleted schedule loses its history after eight days, and a new one with its name starts without', async () => {
     const other = nativeCronJob('other', '0 * * * *');
     const cluster = simulatedCluster([hourly, other], { ttl: 100 });
     await cluster.ticksAt(around(HOUR, 2));
@@ -204,6 +204,7 @@ describe('what is recorded', () => {
     });
     await cluster.command('reconcile');
     expect(await outcomes(cluster)).toEqual([]);
+    await cluster.tickAt(START + 9 * 24 * HOUR);
     expect(JSON.stringify(cluster.pages())).not.toContain('other');
   });
 

@@ -63,7 +63,7 @@ test.each([
     expect(site.messages).toHaveLength(2);
     for (const message of site.messages) {
       expect(message).toMatch(text);
-      expect(message).toContain('Retry: `minutehand run plan/nightly -n shop`');
+      expect(message).toContain('Rerun: `minutehand run plan/nightly -n shop`');
     }
   },
 );

@@ -74,7 +74,7 @@ describe('notify test without --in-cluster', () => {
 
 describe('notify test --in-cluster', () => {
   test.each([
-    ['', [], 3],
+    ['', ['--sink', 'ops', '--sink', 'dev', '--sink', 'pager'], 3],
     ['--sink dev', ['--sink', 'dev'], 1],
     ['--sink dev --sink ops --sink dev', ['--sink', 'dev', '--sink', 'ops'], 2],
   ])('with "%s" passes %j to one Job, reports %i sinks, and deletes the Job', async (flags, args, count) => {

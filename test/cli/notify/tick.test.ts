@@ -255,7 +255,7 @@ test('a sink that also rejects the summary keeps its alerts, and its JSON error 
 });
 
 test.each([{ type: 'slack' }, { type: 'ntfy' }, { type: 'discord' }, { body: { content: '{{ text }}' } }])(
-  'a sink with %j gets the names of 100 alerts once each, over several ticks',
+  'a sink with %j gets one message about 100 alerts with one cause',
   async (settings) => {
     const { tick } = await notificationFixture([{ ...SINK, ...settings }]);
     const names = Array.from({ length: 100 }, (_, index) => `job-${index}`);
@@ -271,15 +271,31 @@ test.each([{ type: 'slack' }, { type: 'ntfy' }, { type: 'discord' }, { body: { c
         [],
         { push },
       );
-    expect(bodies.length).toBeGreaterThan(1);
-    expect(
-      bodies
-        .join()
-        .match(/job-\d+/g)
-        .sort(),
-    ).toEqual(names.sort());
+    expect(bodies).toEqual([expect.stringMatching(/100 schedules are invalid.*job-0.*more are not shown/s)]);
   },
 );
+
+test('a chat gets the names of 40 alerts with different causes once each, over several ticks', async () => {
+  const { tick } = await notificationFixture([{ ...SINK, type: 'slack' }]);
+  const names = Array.from({ length: 40 }, (_, index) => `job-${index}`);
+  const jobs = names.map((name, index) => {
+    const job = broken(name);
+    return { ...job, spec: { ...job.spec, schedule: '0 0 * * *', timeZone: `Mars/crater${index}` } };
+  });
+  const bodies: string[] = [];
+  const push: CliOverrides['push'] = async ({ body }) => {
+    bodies.push(String(body));
+    return { state: 'taken' };
+  };
+  for (const minute of [0, 1, 2, 3, 4, 5]) await tick(minute, jobs, [], { push });
+  expect(bodies.length).toBeGreaterThan(1);
+  expect(
+    bodies
+      .join()
+      .match(/job-\d+/g)
+      .sort(),
+  ).toEqual(names.sort());
+});
 
 test.each([
   ['in the chart', { namespaces: ['vault'] }, {}, 0],

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { WAS_BUSY } from '#health/history/stored-causes.ts';
 import { withStuckRuns } from '#health/history/stuck-runs.ts';
+import { plainCause } from '#kubernetes/pods/cause.ts';
 
 const HOUR = 3600;
 const SECRET = 'secret "bank" not found';
@@ -26,7 +27,7 @@ function outcomes(before, records, hour: number, stuck = undefined) {
 test.each([
   ['is not stuck', undefined, `skipped: ${WAS_BUSY}`],
   ['hangs', {}, 'missed: an earlier run was stuck'],
-  ['cannot start', { cause: SECRET }, `missed: an earlier run was stuck: ${SECRET}`],
+  ['cannot start', { cause: plainCause(SECRET) }, `missed: an earlier run was stuck: ${SECRET}`],
 ])(
   'the slots behind a run that %s get one outcome, and those behind an earlier overrun stay skipped',
   (_title, stuck, expected) => {

@@ -370,31 +370,6 @@ describe('a chat', () => {
   });
 });
 
-describe('a schedule that may not run', () => {
-  const DAY = 1440;
-  const EXCLUDED = { isExcluded: true };
-  const ENDED = { freeze: { state: 'ended' } };
-  const CHAT = { ...WEBHOOK, isChat: true };
-
-  test.each([
-    ['a chat', 'RunFailed', 'excluded for 3 days', CHAT, EXCLUDED, 3, [0, 4, 5, 6, 7, 8, 9]],
-    ['a chat', 'RunFailed', 'excluded for 20 days', CHAT, EXCLUDED, 20, [0, 8]],
-    ['a chat', 'RunFailed', 'ended', CHAT, ENDED, 20, [0]],
-    ['a chat', 'RunTooLong', 'excluded', CHAT, EXCLUDED, 20, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]],
-    ['a chat', 'RunTooLong', 'ended', CHAT, ENDED, 20, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]],
-    ['a webhook', 'RunFailed', 'ended', WEBHOOK, ENDED, 20, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]],
-  ])(
-    '%s hears of %s, while it is %s, on the expected days',
-    (_sink, reason, _state, policy, facts, last, days) => {
-      const tick = sink(policy);
-      const heard = [...Array(10).keys()].filter(
-        (day) => tick(day * DAY, [{ ...row(reason), ...(day <= last && facts) }]).message,
-      );
-      expect(heard).toEqual(days);
-    },
-  );
-});
-
 describe('gaps in the ticks', () => {
   const [HOUR, DAY] = [60, 1440];
   const CHAT = { ...WEBHOOK, isChat: true };

@@ -7,8 +7,8 @@ const notifications = { sinks: [{ name: 'chat', type: 'slack', urlEnv: 'HOOK' }]
 const INVOICES = { name: 'invoices', cron: '0 2 * * *' };
 
 test.each([
-  ['loses its handover and stays suspended', INVOICES, {}, [9, 16]],
-  ['does so under cronJob: manage', INVOICES, { cronJob: 'manage' }, []],
+  ['loses its handover and stays suspended', INVOICES, {}, [8]],
+  ['does so under cronJob: manage', INVOICES, { cronJob: 'manage' }, [8]],
   ['was always suspended', { ...INVOICES, native: true, spec: { suspend: true } }, {}, []],
 ])('a CronJob that %s gets a note in the chat on the expected days', async (_case, sketch, config, days) => {
   const [cronJob] = memberObjects([sketch], 'shop', '2026-06-08');

@@ -9,6 +9,8 @@ import { weekBefore } from '#health/week/period.ts';
 import type { ScheduleWeek } from '#health/week/schedule-week.ts';
 import { noCounts, tallyWeek } from '#health/week/tally.ts';
 import { judgeWeek, type Monitor } from '#health/week/week.ts';
+import { causeText } from '#kubernetes/pods/cause.ts';
+import { parseCause } from '#kubernetes/pods/parse-cause.ts';
 
 /** A time in June 2026. The week is from Monday the 8th to Sunday the 14th. */
 const june = (day: number, hour = 3): Instant => instant(Date.UTC(2026, 5, day, hour) / 1000);
@@ -133,11 +135,14 @@ describe('the counts of a week', () => {
   test('causes are distinct and newest first, without log lines and logs commands', () => {
     const logTail = { id: '', lines: ['row of alice'] };
     const records = [
-      record('failed', 9, { cause: 'pod dump-1 timed out' }),
+      record('failed', 9, { cause: 'pod dump-29932020-x7k2p timed out' }),
       record('failed', 10, { cause: 'disk full; see kubectl logs -n shop dump-2 -c main', logTail }),
-      record('failed', 11, { cause: 'pod dump-3 timed out' }),
+      record('failed', 11, { cause: 'pod dump-29932025-q2m8z timed out' }),
     ];
-    expect(tally(DAILY, records).causes.failed).toEqual(['pod dump-3 timed out', 'disk full']);
+    expect(tally(DAILY, records).causes.failed.map(causeText)).toEqual([
+      'pod dump-29932025-q2m8z timed out',
+      'disk full',
+    ]);
   });
 });
 
@@ -192,7 +197,7 @@ function incident(name: string, first: number, harm: object, cause = 'timeout', 
   const times = { first, last: first + 7200, recoveredAt: first + 10_800 };
   return schedule(
     name,
-    { incidents: [{ failed: 0, lost: 0, stuck: 0, ...harm, ...times, cause }], ...more },
+    { incidents: [{ failed: 0, lost: 0, stuck: 0, ...harm, ...times, cause: parseCause(cause) }], ...more },
     { missed: harm.lost ?? 0, ...harm },
   );
 }
@@ -200,7 +205,7 @@ function incident(name: string, first: number, harm: object, cause = 'timeout', 
 const many = (length: number, make) => Array.from({ length }, (_, index) => make(`job-${index}`, index));
 const newest = { backup: 'db-0614', result: 'Passed', completedAt: june(14) } as const;
 const broken = (name: string, cause?: string) =>
-  schedule(name, { health: 'stuck', problem: { message: 'its pod is pending', cause } });
+  schedule(name, { health: 'stuck', problem: { message: 'its pod is pending', cause: parseCause(cause) } });
 
 test('a summary has what is broken now, lost slots, outages, ended failures, backups and gaps in the history', () => {
   const { lines } = plainBody(

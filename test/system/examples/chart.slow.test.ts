@@ -164,6 +164,27 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     await expect(configOf('notifications: {excludeNamespaces: pr-*}')).rejects.toThrow('is not a list');
   });
 
+  const TEAM = '{name: team, type: slack, urlFile: /notifications/team, namespaces: [shop]}';
+  const ALL = '{name: all, type: webhook, urlFile: /notifications/all}';
+  test.each([
+    [`notifications: {existingSecret: a, sinks: [${TEAM}]}`, ['default', 'team']],
+    [
+      `{notifications: {existingSecret: a}, config: {notifications: {sinks: [${TEAM}]}}}`,
+      ['default', 'team'],
+    ],
+    [`notifications: {existingSecret: a, sinks: [${TEAM}], defaultSink: false}`, ['team']],
+    [`notifications: {existingSecret: a, sinks: [${TEAM}, ${ALL}]}`, ['team', 'all']],
+    [`notifications: {url: "https://a.example", sinks: [${ALL}]}`, ['default', 'all']],
+  ])('the values %s give the sinks %j', async (values, names) => {
+    expect((await configOf(values)).notifications.sinks.map(({ name }) => name)).toEqual(names);
+  });
+
+  test('a pager needs notifications.cluster, which reaches the configuration', async () => {
+    const values = (more: string) => `notifications: {existingSecret: a, type: pagerduty, ${more}}`;
+    expect((await configOf(values('cluster: prod'))).notifications.cluster).toBe('prod');
+    await expect(configOf(values(''))).rejects.toThrow('set notifications.cluster');
+  });
+
   test('matches the kustomize overlay for notifications', async () => {
     const overlay = parse(readFileSync('examples/cluster/notifications/config.yaml', 'utf8'));
     expect(await configOf('notifications: {existingSecret: a}')).toMatchObject({

@@ -1,4 +1,5 @@
 import { verificationText } from '#core/kind/restore-evidence.ts';
+import { muteText } from '#core/object/mute.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { ScheduleHealth } from '#health/status/health.ts';
 import { furtherWarnings } from '#health/status/health.ts';
@@ -27,6 +28,7 @@ export function healthSectionText(health: ScheduleHealth, now: Instant, options:
     ...quotedLogLines(health.logTail, LABELLED_INDENT, options.width),
     // A command must stay on one line.
     ...line('logs', logs, Infinity),
+    ...line('alerts', muteText(health.metadata, now)),
     ...line('restore test', verification && `${verification.backup} ${verificationText(verification, now)}`),
     ...furtherWarnings(health).flatMap((one) => line('warning', one)),
     '',

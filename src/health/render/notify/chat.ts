@@ -3,9 +3,11 @@ import { grouped } from '#core/text/plural.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { AlertEvent } from '#health/notify/event.ts';
 import { furtherWarnings } from '#health/status/health.ts';
+import { maskedText } from '#render/text/masked-text.ts';
 import { type ChatEvent, chatEvent } from './chat-event.ts';
 import { type Entry, entriesOf } from './entries.ts';
 import { entryText, type Quote } from './entry-text.ts';
+import { inert } from './inert.ts';
 import { isRecovery, markOf, marksOf, titleMark } from './marks.ts';
 import {
   alertSubjectText,
@@ -114,12 +116,20 @@ function gapLines(gaps: readonly Period[], quote: Quote): readonly string[] {
   ];
 }
 
+function unreadLines({ unread }: Notification, quote: Quote): readonly string[] {
+  if (unread === undefined) return [];
+  return [
+    `Ticks have not read all health since ${formatInstant(unread.since)}, so a failure may send no alert.`,
+    `    Cause: ${quote(inert(maskedText(unread.cause)))}`,
+  ];
+}
+
 function chatBody(notification: Notification, quote: Quote, bytes: number): ChatBody {
   const { events, untracked, gaps = [], isTest, report, isBrief = false } = notification;
   if (isTest) return { lines: ['Notifications reach this destination. No action is needed.'], unnamed: [] };
   if (report) return { lines: report.lines(quote, isBrief ? BRIEF_BYTES : bytes), unnamed: [] };
   const remaining = new Map(events.map((event) => [chatDocument(event, quote), event]));
-  const opening = gapLines(gaps, quote);
+  const opening = [...unreadLines(notification, quote), ...gapLines(gaps, quote)];
   const left = (isBrief ? BRIEF_BYTES : bytes) - opening.join('\n').length;
   // The title's mark is enough if it applies to every entry.
   const isMixed = marksOf(notification).length > 1;
@@ -158,8 +168,12 @@ export function slackRequest(notification: Notification, url: string): SinkReque
 }
 
 export function ntfyRequest(notification: Notification, url: string): SinkRequest {
-  const { events, untracked, gaps = [] } = notification;
-  const isBad = untracked > 0 || gaps.length > 0 || events.some(({ endedAt }) => endedAt === undefined);
+  const { events, untracked, gaps = [], unread } = notification;
+  const isBad =
+    untracked > 0 ||
+    unread !== undefined ||
+    gaps.length > 0 ||
+    events.some(({ endedAt }) => endedAt === undefined);
   const headers = {
     'Content-Type': 'text/plain; charset=utf-8',
     Title: summaryOf(notification),

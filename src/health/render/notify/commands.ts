@@ -21,11 +21,11 @@ const FAILED_RUN: readonly string[] = ['RunFailed', 'NoRecentSuccess'];
 /** The placeholder for the kind of several schedules. */
 const ANY_KIND = 'KIND';
 
-function target({ group, kind, namespace, name }: Subject): string {
+function commandFor(verb: string, { group, kind, namespace, name }: Subject): string {
   // Several operators have a kind such as Schedule.
   const type = RUNNABLE.includes(`${kind}.${group}`) ? kind : `${kind}.${group}`;
-  const object = shell`${kind === ANY_KIND ? kind : type.toLowerCase()}/${name}`;
-  return namespace === '' ? object : object + shell` -n ${namespace}`;
+  const command = shell`minutehand ${verb} ${kind === ANY_KIND ? kind : type.toLowerCase()}/${name}`;
+  return namespace === '' ? command : command + shell` -n ${namespace}`;
 }
 
 function isAmong(kinds: readonly string[], { kind, group }: Subject): boolean {
@@ -35,15 +35,15 @@ function isAmong(kinds: readonly string[], { kind, group }: Subject): boolean {
 export function rerunCommand(subject: Subject): string | undefined {
   const { status, reason } = subject;
   const hasFailed = (status === 'firing' || status === 'reminder') && FAILED_RUN.includes(reason);
-  return hasFailed && isAmong(RUNNABLE, subject) ? `minutehand run ${target(subject)}` : undefined;
+  return hasFailed && isAmong(RUNNABLE, subject) ? commandFor('run', subject) : undefined;
 }
 
 export function muteCommand(subject: Subject): string | undefined {
-  return subject.status === 'reminder' ? `minutehand mute ${target(subject)} --for 7d` : undefined;
+  return subject.status === 'reminder' ? `${commandFor('mute', subject)} --for 7d` : undefined;
 }
 
 export function latestLogCommand(subject: Subject): string | undefined {
-  return isAmong(WITH_LOGS, subject) ? `minutehand logs ${target(subject)}` : undefined;
+  return isAmong(WITH_LOGS, subject) ? commandFor('logs', subject) : undefined;
 }
 
 /** The command with placeholders for whatever differs between the schedules. Undefined unless it works for each. */

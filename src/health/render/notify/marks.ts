@@ -18,11 +18,11 @@ export function markOf({ status, health }: Pick<AlertEvent, 'status' | 'health'>
 }
 
 /** The distinct marks of a message, worst first. A test message and a summary have none. */
-export function marksOf({ events, untracked, gaps = [] }: Notification): readonly string[] {
+export function marksOf({ events, untracked, gaps = [], unread }: Notification): readonly string[] {
   const used = new Set(events.map(markOf));
   // These schedules are unhealthy too, but the stored state had no room for their alerts.
   if (untracked > 0) used.add(BROKEN);
-  if (gaps.length > 0) used.add(WARNING);
+  if (gaps.length > 0 || unread) used.add(WARNING);
   return MARKS.filter((mark) => used.has(mark));
 }
 

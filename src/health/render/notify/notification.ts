@@ -94,7 +94,15 @@ export function untrackedText(count: number): string {
 }
 
 /** One line of ASCII, which contains no text from watched objects. */
-export function summaryOf({ events, untracked, gaps = [], cluster, isTest, report }: Notification): string {
+export function summaryOf({
+  events,
+  untracked,
+  gaps = [],
+  unread,
+  cluster,
+  isTest,
+  report,
+}: Notification): string {
   const count = (...statuses: readonly string[]) =>
     events.filter(({ status }) => statuses.includes(status)).length;
   const [firing, reminded, recovered] = [count('firing'), count('reminder'), count('recovered')];
@@ -114,6 +122,7 @@ export function summaryOf({ events, untracked, gaps = [], cluster, isTest, repor
     );
   const unwatched = totalSeconds(gaps);
   if (unwatched > 0) parts.unshift(`nothing was watched for ${spanText(unwatched)}`);
+  if (unread) parts.unshift(`the health of ${unread.isTotal ? 'all' : 'some'} schedules cannot be read`);
   const text = isTest ? 'test message' : parts.join(', ') || 'all unhealthy schedules are tracked again';
   return `Minutehand${cluster === undefined ? '' : ` (${cluster})`}: ${report?.headline ?? text}`;
 }

@@ -1,5 +1,6 @@
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import { keyId } from '#core/object/key.ts';
+import { muteText } from '#core/object/mute.ts';
 import { withInstallCommand } from '#core/text/install-advice.ts';
 import { plural } from '#core/text/plural.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
@@ -53,9 +54,11 @@ export const HEALTH_COLUMNS = [
 /** The cells are safe for a terminal. Markup needs its own escaping. */
 export function healthCells(row: ScheduleHealth, now: Instant, isBrief = false): readonly string[] {
   const { lastSuccess, activeRun, next, verification } = row;
+  const muted = muteText(row.metadata, now);
   const remarks = [
     ...(row.state === 'healthy' ? [] : [row.message]),
     ...(row.freeze ? [freezeText(row.freeze)] : []),
+    ...(muted ? [muted] : []),
     ...furtherWarnings({ ...row, warnings: allWarnings(row) }).map((one) => `warning: ${one}`),
     ...(verification?.result === 'Passed' && !(isBrief && isUnhealthy(row.state))
       ? [

@@ -55,11 +55,11 @@ function skipLine(schedule: ScheduleWeek, quote: Quote): Line {
 }
 
 /** Lists the names after a heading, several in a line. */
-function nameList(
+function nameList<T>(
   label: string,
   rank: Section['rank'],
-  schedules: readonly ScheduleWeek[],
-  textOf: (schedule: ScheduleWeek) => string,
+  schedules: readonly T[],
+  textOf: (schedule: T) => string,
 ): Section {
   const heading = label.charAt(0).toUpperCase() + label.slice(1);
   const line: Section['line'] = (start, end) => [
@@ -109,6 +109,7 @@ function sectionsOf(week: Week, quote: Quote): readonly Section[] {
   return [
     ...problemSections(week, quote),
     linePerItem('with failed tests', 'backups', failed, (one) => testLine(one, quote)),
+    nameList('gone', 'backups', week.gone, (key) => nameOf({ key, isMuted: false }, quote)),
     ...pauseSections('backups', plans, quote),
     linePerItem('tested', 'backups', passed, (one) => testLine(one, quote)),
     nameList('without a restore test', 'backups', untested, name),

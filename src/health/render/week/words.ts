@@ -27,7 +27,10 @@ export function dayAndClockOf(time: Instant): string {
 }
 
 /** Such as `CronJob shop/report`. It is not masked, because masking would mistake generated names for secrets. */
-export function nameOf({ key: { kind, namespace, name }, isMuted }: ScheduleWeek, quote: Quote): string {
+export function nameOf(
+  { key: { kind, namespace, name }, isMuted }: Pick<ScheduleWeek, 'key' | 'isMuted'>,
+  quote: Quote,
+): string {
   const text = quote(inert(escapeText(`${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`)));
   return isMuted ? `${text} (muted)` : text;
 }

@@ -150,7 +150,7 @@ test.each([
   [899, 'ImagePullBackOff', 0, 'waits'],
   [900, 'ImagePullBackOff', 0, 'starts'],
   [900, 'ImagePullBackOff', 1, 'waits'],
-  [900, 'container dump exited with code 1', 0, 'waits'],
+  [900, 'container dump exited with 1', 0, 'waits'],
 ])(
   'behind a Job of %i s with the recorded cause "%s" and %i ready pods, a backup %s',
   (age, cause, count, expected) => {

@@ -278,7 +278,7 @@ describe('Alertmanager', () => {
 
 test('a long cause keeps its container and the last line of its log', () => {
   const cause = `container main exited with 1: ${'dumping a table '.repeat(80)}No space left on device`;
-  expect(slackText(of([{ ...FIRING, cause }]))).toMatch(/….*No space left on device`\n.*container main/);
+  expect(slackText(of([{ ...FIRING, cause }]))).toMatch(/….*No space left on device`\n.*container main/s);
 });
 
 test.each([

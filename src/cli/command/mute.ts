@@ -1,0 +1,71 @@
+import { readDuration } from '#app/config/parsers.ts';
+import { type MuteDocument, mute } from '#app/manual/mute.ts';
+import { invalidOptions } from '#app/result.ts';
+import { optionalFlag } from '#cli/args/flags.ts';
+import { referencesOf } from '#cli/args/object-argument.ts';
+import { callOf, withDefaultState } from '#cli/args/options.ts';
+import { defineCommand } from '#cli/define-command.ts';
+import { presentResult } from '#cli/output/present.ts';
+import { SCHEDULE_ARGUMENTS, SELECT_ALL_FLAGS, SUSPENSION_EXIT_CODES, subjectsOf } from '#cli/suspension.ts';
+import { dryRunText } from '#render/manual/suspension-text.ts';
+import { objectText } from '#render/text/object-text.ts';
+
+/** A bare number would mean seconds, and end the mute before anyone notices. */
+function readMuteTime(text: string): number {
+  const seconds = readDuration(text);
+  if (seconds > 0 && /^\s*\d+\s*$/.test(text))
+    throw new Error(`has no unit: use ${text}m, ${text}h or ${text}d`);
+  return seconds;
+}
+
+function muteText({ kind, namespace, name, mute, outcome }: MuteDocument): string {
+  const what = objectText({ group: '', kind, namespace: namespace ?? '', name });
+  if (mute === 'true') return `${what} stays muted without an end; to change that, name it.\n`;
+  const state = mute === null ? 'not muted' : `muted until ${mute}`;
+  if (outcome === 'unchanged') return `${what} is already ${state}: nothing was written.\n`;
+  if (outcome !== 'done') return `${what} would be ${mute === null ? 'unmuted' : state}.\n`;
+  return `${what} is ${mute === null ? 'no longer muted' : state}.\n`;
+}
+
+export const command = defineCommand({
+  brief: 'Silence the alerts of schedules for some time',
+  description: `Sets the annotation minutehand.dev/mute to the end of the given time. The next tick ends the
+schedule's open alerts, and no sink gets a new one until then. The schedule keeps running, and status
+still shows its health. If it is unhealthy when the mute ends, a new alert starts.
+
+Flux and Argo CD keep the annotation, unless Git sets it too. The command then warns.
+
+Name the schedules as KIND/NAME... or KIND NAME..., or select them with -l or --all and an optional KIND.
+On a cluster, a selection needs -n or -A. It leaves a mute with the value "true" as it is.
+
+You need permission to patch the schedule. With -f, a schedule that has a manifest is not changed.`,
+  examples: {
+    'Mute a CronJob for two days': 'mute cronjob/report -n shop --for 2d',
+    'Mute a namespace for maintenance': 'mute --all -n shop --for 2h',
+    'End a mute': 'mute cronjob/report -n shop --for 0',
+  },
+  exitCodes: {
+    ...SUSPENSION_EXIT_CODES,
+    1: 'a schedule was not found, or the state directory is locked',
+    3: 'a schedule was not changed, for example because the API server rejected it',
+  },
+  flags: {
+    for: optionalFlag(
+      readMuteTime,
+      'DURATION',
+      'How long the mute lasts, such as 2h or 3d; 0 ends it (required)',
+    ),
+    ...SELECT_ALL_FLAGS,
+  },
+  positional: SCHEDULE_ARGUMENTS,
+  run(given, io, args) {
+    if (given.for === undefined) throw invalidOptions('specify --for, such as --for 2d; --for 0 ends a mute');
+    const flags = withDefaultState(given);
+    const call = callOf(io, flags, { all: given.all, forSeconds: given.for });
+    const muting = mute(call, subjectsOf(referencesOf(args), given, true));
+    return presentResult(io, flags, muting, ({ document }) => {
+      const { schedules } = document();
+      return schedules.map(muteText).join('') + dryRunText(schedules.map(({ outcome }) => outcome));
+    });
+  },
+});
