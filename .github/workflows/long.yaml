@@ -61,6 +61,6 @@ jobs:
           CLASS: ${{ matrix.class }}
           CHECK: ${{ matrix.check }}
         run: |
-          helm template charts/minutehand --set image.repository=minutehand,backups.bucket=backups > chart.yaml
+          helm template charts/minutehand --set image.repository=minutehand,backups.bucket=backups --set 'workloadNamespaces={shop}' > chart.yaml
           image=$(yq 'select(.kind == "BackupClass" and .metadata.name == env(CLASS)) | .spec.strategies[0].parameters.image' chart.yaml)
           docker run --rm --user 999 --read-only --entrypoint bash "$image" -ec "$CHECK"

@@ -130,15 +130,20 @@ function handoverLimits(): void {
     expect(await attempt('DELETE', jobPath('orchard', 'running'))).toBe('cron-job-deletes');
   });
 
-  test('without a list of namespaces, Helm warns that the account can create Jobs anywhere', async () => {
-    expect(await install('handover: [cronJob]', { 'kube-system': true })).toContain('including kube-system');
+  test('an empty list of namespaces stops Helm, and with "*" the account can create Jobs anywhere', async () => {
+    const revision = async () => (await execa('helm', ['history', '--max=1', ...release()])).stdout;
+    const before = await revision();
+    const empty = install('handover: [cronJob]\nworkloadNamespaces: []', {});
+    await expect(empty).rejects.toThrow('no namespace is permitted');
+    expect(await revision()).toBe(before);
+    await install('handover: [cronJob]\nworkloadNamespaces: ["*"]', { 'kube-system': true });
     expect(await creating('kube-system', 'CronJob')).toBe('allowed');
     expect(await attempt('DELETE', jobPath('kube-system', 'running'))).toBe('handover');
   });
 
   test('with workloadNamespaces set, the account writes only in those namespaces', async () => {
     const values = 'handover: [cronJob]\nworkloadNamespaces: [orchard]';
-    expect(await install(values, { 'kube-system': false, orchard: true })).not.toContain('can run any pod');
+    await install(values, { 'kube-system': false, orchard: true });
     const attempts = async (namespace: string) => ({
       'create under an absent CronJob': await creating(namespace, 'CronJob'),
       'create without an owner': await creating(namespace),

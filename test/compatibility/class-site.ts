@@ -58,7 +58,7 @@ export function plan(name: string, backupClassName: string = plans[name].class) 
 
 /** The classes and strategies that the chart of a checkout renders. */
 export async function chartClasses(root: string) {
-  const helm = execa({ cwd: root, input: JSON.stringify(values) });
+  const helm = execa({ cwd: root, input: JSON.stringify({ workloadNamespaces: ['default'], ...values }) });
   const { stdout } = await helm`helm template minutehand charts/minutehand --kube-version 1.34.0 -f -`;
   return objectsOf(stdout).filter(({ kind }) => /^(BackupClass|JobBackupStrategy)$/.test(kind));
 }

@@ -7,9 +7,17 @@ export const HELM = findProgram('helm');
 /** Saves the seconds in which Helm parses the OpenAPI documents. chart.test.ts installs with that validation. */
 export const NO_VALIDATION = '--disable-openapi-validation';
 
-/** Runs a helm command on the chart, with values given as YAML. */
+/** Permits pods in all namespaces, unless later values set `workloadNamespaces`. */
+export const ALL_NAMESPACES = '--values=test/fixtures/all-namespaces.yaml';
+
+/** Runs a helm command on the chart, with values given as YAML on top of `ALL_NAMESPACES`. */
 export async function helmChart(args: readonly string[], values: string): Promise<string> {
-  const chart = ['charts/minutehand', '--set=image.repository=registry.example/minutehand', '--values=-'];
+  const chart = [
+    'charts/minutehand',
+    '--set=image.repository=registry.example/minutehand',
+    ALL_NAMESPACES,
+    '--values=-',
+  ];
   // An upgrade decodes every stored revision several times.
   const env = { HELM_MAX_HISTORY: '2' };
   return (await execa('helm', [...args, ...chart], { input: values, env })).stdout;

@@ -7,10 +7,19 @@
 {{/* Flux uninstalls a release that failed halfway, but waits for one that cannot be rendered. A parent chart can add namespaces. */}}
 {{- define "minutehand.checkNamespaces" -}}
 {{- $wanted := concat (.Values.workloadNamespaces | default list) (.Values.config.namespaces | default list) }}
-{{- $missing := without $wanted .Release.Namespace | uniq }}
+{{- $missing := without $wanted .Release.Namespace "*" | uniq }}
 {{- with and $missing .Chart.IsRoot (lookup "v1" "Namespace" "" "").items }}
 {{- range . }}{{ $missing = without $missing .metadata.name }}{{ end }}
 {{- range $missing }}{{ fail (printf "the namespace %s does not exist; create it, or remove it from workloadNamespaces and config.namespaces" .) }}{{ end }}
+{{- end }}
+{{- end }}
+
+{{/* For a release that runs pods. A pod can read every Secret of its namespace, so no default permits all namespaces. */}}
+{{- define "minutehand.checkWorkloads" -}}
+{{- if not (or .Values.workloadNamespaces .Values.config.namespaces) }}
+{{- $fix := `list their namespaces in workloadNamespaces, or set it to ["*"] for all, including kube-system` }}
+{{- if and (include "minutehand.usesInstall" .) (not .Values.program.exported) }}{{ $fix = print "add --jobs-in NAMESPACE to minutehand install, or " $fix }}{{ end }}
+{{- fail (print "no namespace is permitted for the pods of backups, CronJobs or managed Jobs; " $fix) }}
 {{- end }}
 {{- end }}
 

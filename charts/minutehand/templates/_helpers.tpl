@@ -52,6 +52,13 @@ metadata:
 {{- join " " $kinds }}
 {{- end }}
 
+{{/* Not empty if workloadNamespaces names the namespaces for Jobs and pods. Otherwise, they are the watched ones. */}}
+{{- define "minutehand.listsWorkloads" -}}
+{{- $names := .Values.workloadNamespaces | default list | uniq }}
+{{- if and (has "*" $names) (gt (len $names) 1) }}{{ fail `workloadNamespaces has "*" beside other names; write either ["*"] or the names` }}{{ end }}
+{{- if without $names "*" }}true{{ end }}
+{{- end }}
+
 {{/* The name of the Secret with the URLs, or nothing. */}}
 {{- define "minutehand.secret" -}}
 {{- with .Values.notifications }}

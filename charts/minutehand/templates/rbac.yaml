@@ -3,6 +3,7 @@
 {{- $config := include "minutehand.config" . | fromYaml }}
 {{- $prefix := include "minutehand.prefix" . }}
 {{- $source := .Files.Get "files/rbac.yaml" | fromYaml }}
+{{- $listsWorkloads := include "minutehand.listsWorkloads" . }}
 
 {{- $modes := list (printf "retention=%s" (dig "snapshotPolicy" "retention" "observe" $config)) (printf "health=%s" (include "minutehand.health" .)) }}
 {{- range $source.settings }}
@@ -18,14 +19,15 @@
 {{- range concat $source.rules (include "minutehand.forecastRules" . | fromYamlArray) }}
 {{- $needed := false }}
 {{- range .when }}{{ $needed = or $needed (has . $modes) }}{{ end }}
-{{- $scope := and (eq .scope "Workload") (empty $.Values.workloadNamespaces) | ternary "Namespaced" .scope }}
+{{- if and $needed (eq .scope "Workload") }}{{ include "minutehand.checkWorkloads" $ }}{{ end }}
+{{- $scope := and (eq .scope "Workload") (not $listsWorkloads) | ternary "Namespaced" .scope }}
 {{- if $needed }}{{ $_ := set $rules $scope (append (get $rules $scope) (omit . "when" "scope")) }}{{ end }}
 {{- end }}
 {{- if (.Values.health).podLogs }}
 {{- $logs := dict "apiGroups" (list "") "resources" (list "pods/log") "verbs" (list "get") }}
 {{- $_ := set $rules "Namespaced" (append $rules.Namespaced $logs) }}
 {{- end }}
-{{- if and (include "minutehand.health" .) .Values.workloadNamespaces }}
+{{- if and (include "minutehand.health" .) $listsWorkloads }}
 {{- /* A namespace that is deleted and created again has lost this binding. */}}
 {{- $binding := dict "apiGroups" (list "rbac.authorization.k8s.io") "resources" (list "rolebindings") "verbs" (list "get") }}
 {{- $_ := set $binding "resourceNames" (list (print $prefix ".workloads")) }}
@@ -34,7 +36,7 @@
 {{ include "minutehand.grant" (dict "root" $ "name" (print $prefix ".reconcile") "rules" (uniq $rules.Namespaced) "namespaces" $config.namespaces) }}
 {{ include "minutehand.grant" (dict "root" $ "name" (print $prefix ".cluster-scoped") "rules" (uniq $rules.Cluster)) }}
 {{- range .Values.workloadNamespaces }}
-{{- if and $config.namespaces (not (has . $config.namespaces)) }}{{ fail (printf "workloadNamespaces lists %s, which ticks ignore; add it to config.namespaces" .) }}{{ end }}
+{{- if and $listsWorkloads $config.namespaces (not (has . $config.namespaces)) }}{{ fail (printf "workloadNamespaces lists %s, which ticks ignore; add it to config.namespaces" .) }}{{ end }}
 {{- end }}
 {{ include "minutehand.grant" (dict "root" $ "name" (print $prefix ".workloads") "rules" (uniq $rules.Workload) "namespaces" .Values.workloadNamespaces) }}
 

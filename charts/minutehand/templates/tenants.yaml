@@ -22,7 +22,7 @@ data:
   {{- if $config.namespaces }}
   namespacesBinding: {{ $prefix }}.reconcile
   {{- end }}
-  {{- if .Values.workloadNamespaces }}
+  {{- if include "minutehand.listsWorkloads" . }}
   workloadNamespacesBinding: {{ $prefix }}.workloads
   {{- end }}
 ---

@@ -36,7 +36,6 @@ import { encryptionWarnings } from './encryption-changes.ts';
 import { idOf, withDefaultNamespaces } from './live-state.ts';
 import { withNextRuns } from './next-run-changes.ts';
 import { configurationNotices, guardNotices, nothingComparedNotices } from './notices.ts';
-import { withOpenedNamespaces } from './opened-namespaces.ts';
 import { withPlanRenameWarnings } from './renamed-plans.ts';
 import { repositorySides, type TargetSides } from './repository-sides.ts';
 import { type DiffOptions, type DiffRequest, loadDiffRequest } from './request.ts';
@@ -116,7 +115,6 @@ export async function diff(
   const found = {
     ...compared,
     schedules: withPlanRenameWarnings(compared.schedules, targets),
-    referents: withOpenedNamespaces(compared.referents, targets),
     coverage,
     deletions: [...deletions, ...overwritten],
     objects: targets.flatMap(({ merge, target }) => objectResults(merge?.outcomes.values() ?? [], target)),

@@ -23,8 +23,6 @@ function kindsThatStop(after: ReleaseSummary, before: ReleaseSummary): readonly 
 
 function warningsOf(after: ReleaseSummary, before: ReleaseSummary | null): readonly string[] {
   const warnings: string[] = [];
-  if (after.runsPodsIn === 'all')
-    warnings.push('its account can run any pod in every namespace; to limit that, set workloadNamespaces');
   // `storedProgram` means that Minutehand's code is in ConfigMaps. Otherwise the user must build an image with it.
   const runsUsersImage = !after.storedProgram;
   if (runsUsersImage && after.image !== before?.image)

@@ -72,11 +72,7 @@ export function readValues({ name, texts }: ExportDirectory, flags: FirstExportF
     throw nothingChangedError(
       `--bucket only creates ${file}; set backups.bucket there, and repeat the command without flags`,
     );
-  // An empty `workloadNamespaces` permits Jobs everywhere, and `--jobs-in shop` can leave it empty. `wouldChange` then
-  // accepts the flag, and the user would believe that Jobs are limited to `shop`. So the name must be in the list.
-  const permitted = scalarTextsAt(values, 'workloadNamespaces');
-  const isListed = flags.jobsIn.every((namespace) => permitted.includes(namespace));
-  if (!isListed || wouldChange(values, { jobsIn: flags.jobsIn }))
+  if (wouldChange(values, { jobsIn: flags.jobsIn }))
     throw nothingChangedError(
       `--jobs-in only creates ${file}; there, add the namespace to workloadNamespaces and cronJob to handover, and repeat the command without flags`,
     );

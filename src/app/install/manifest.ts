@@ -3,7 +3,12 @@
  * uses this for its preview and its checks, so it need not repeat the chart's logic.
  */
 
-import { type Candidate, candidatesAmong, DEFAULT_INSTALLATION } from '#app/load/installation.ts';
+import {
+  type Candidate,
+  candidatesAmong,
+  DEFAULT_INSTALLATION,
+  permissionsOf,
+} from '#app/load/installation.ts';
 import type { Ports } from '#app/ports.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
@@ -59,19 +64,13 @@ export function summaryScheduleOf({ objects }: Manifest): string | undefined {
   return textAt(objects.find(sendsSummary)?.spec, 'schedule');
 }
 
-/** The value `workloadNamespaces`: where the release may create Jobs. An empty list means every watched namespace. */
-export function workloadNamespacesOf({ ticks }: Manifest): readonly string[] {
-  const text = textAt(ticks?.configMap.object['data'] as Json, 'workloadNamespaces') ?? '';
-  return text.split(' ').filter(Boolean);
-}
-
 /**
  * The namespaces that must exist before Helm applies the manifest: those in `workloadNamespaces` and
  * `config.namespaces`, and those of its objects.
  */
 export function requiredNamespacesOf(manifest: Manifest): readonly string[] {
   const { objects, ticks } = manifest;
-  const permitted = workloadNamespacesOf(manifest);
+  const permitted = permissionsOf(ticks?.configMap.object['data'] as Json)?.workloadNamespaces ?? [];
   const watched = ticks?.coverage.namespaces ?? [];
   const ofObjects = objects.map(({ metadata }) => metadata.namespace ?? '');
   const all = new Set([...permitted, ...watched, ...ofObjects]);
@@ -100,6 +99,11 @@ export function namespacesGranting(
   const bindings = objects.filter((one) => roles.includes(textAt(one['roleRef'] as Json, 'name') ?? ''));
   if (bindings.some(({ kind }) => kind === 'ClusterRoleBinding')) return 'all';
   return [...new Set(bindings.flatMap(({ metadata }) => metadata.namespace ?? []))];
+}
+
+/** The namespaces in which the release's account can run any pod. */
+export function podNamespacesOf(manifest: Manifest): Namespaces {
+  return namespacesGranting(manifest, 'create', ['jobs', 'pods']);
 }
 
 /** Where the release's BackupClasses store backups: in buckets, or on PersistentVolumeClaims. */

@@ -1,10 +1,11 @@
 /**
  * Handles namespaces that are listed in the Helm values but missing from the cluster, for `minutehand install`. The
- * values have two lists, and an empty one means all namespaces:
+ * values have two lists:
  * - `workloadNamespaces` says where Jobs may run. A deleted namespace is dropped from it, with a warning.
  * - `config.namespaces` says what the ticks watch. A deleted namespace there is an error, which the user must fix.
  */
 
+import { ALL_NAMESPACES } from '#app/load/installation.ts';
 import { objectsIn } from '#app/load/list.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import { invalidOptions, type MinutehandError, type Notice, notice } from '#app/result.ts';
@@ -96,7 +97,7 @@ function emptyListError(
   key: string,
   deleted: readonly MissingNamespace[],
 ): MinutehandError {
-  const problem = `${deletionText(deleted)}, and an empty ${key} would mean all namespaces`;
+  const problem = `${deletionText(deleted)}, and ${key} would be left empty`;
   return invalidOptions(`nothing was changed: ${problem}`, [
     `fix: before you repeat the command, run ${creationCommands(cluster, deleted).join(' && ')}`,
     'or move the release to another namespace: repeat the command with --jobs-in NAMESPACE',
@@ -128,8 +129,9 @@ function dropWarning(cluster: ClusterChoice, deleted: MissingNamespace): Notice 
 }
 
 /**
- * Drops the deleted namespaces from the release's `workloadNamespaces`. It never empties a list, because an empty one
- * means all namespaces. `assertNamespacesExist` checks the names that come from `--jobs-in`, `--set` or `--values`.
+ * Drops the deleted namespaces from the release's `workloadNamespaces`. It never empties a list, because the release
+ * would then reach further or have no place for its pods. `assertNamespacesExist` checks the names that come from
+ * `--jobs-in`, `--set` or `--values`.
  */
 export async function dropDeletedNamespaces(
   { store, cluster }: ClusterAccess,
@@ -142,7 +144,7 @@ export async function dropDeletedNamespaces(
     const names = isReplacedByUser ? [] : scalarTextsAt(values, ...key.split('.'));
     // The release's own namespace always stays. A missing one from `--jobs-in` may be a typo, so it stays too, for
     // `assertNamespacesExist` to reject.
-    const droppable = names.filter((name) => name !== RELEASE && !flags.jobsIn.includes(name));
+    const droppable = names.filter((name) => ![ALL_NAMESPACES, RELEASE, ...flags.jobsIn].includes(name));
     const deleted = await findMissingNamespaces(store, droppable);
     const remaining = without(names, deleted);
     if (deleted.length > 0 && remaining.length === 0) throw emptyListError(cluster, key, deleted);

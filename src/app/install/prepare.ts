@@ -7,22 +7,24 @@
  * The program is Minutehand's own code. It is stored in ConfigMaps, unless the user runs an image that contains it.
  */
 
+import { ALL_NAMESPACES } from '#app/load/installation.ts';
 import type { OpenedStore, Ports } from '#app/ports.ts';
-import { invalidOptions, type Notice } from '#app/result.ts';
+import { invalidOptions, type Notice, notice } from '#app/result.ts';
 import { VERSION } from '#app/version.ts';
 import { withoutUrlPaths } from '#core/mask/known-secrets.ts';
 import type { JsonObject } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, scalarTextsAt } from '#core/object/value-at.ts';
 import { DIALECTS } from '#core/slot/dialect.ts';
 import { compileTiming } from '#core/slot/timing.ts';
 import { issueFinding } from '#kubernetes/api/issue.ts';
 import { checkJobTemplate } from '#kubernetes/api/job-template.ts';
+import { omit } from '#review/repository/fields/copies.ts';
 import { BUILT_CHART, type ProgramArchive, packProgram } from '#source/program-archive.ts';
 import { type ChatChanges, compareChats } from './chats.ts';
 import { hasForeignBackupApi } from './cluster.ts';
 import type { ClusterChoice } from './commands.ts';
 import { type Helm, helmError, RELEASE } from './helm.ts';
-import { type Manifest, readManifest, requiredNamespacesOf, workloadNamespacesOf } from './manifest.ts';
+import { type Manifest, podNamespacesOf, readManifest, requiredNamespacesOf } from './manifest.ts';
 import { assertNamespacesExist, dropDeletedNamespaces } from './namespaces.ts';
 import { hasWorked, type Release } from './release.ts';
 import { assertStopsNoSchedule } from './stopped-schedules.ts';
@@ -110,17 +112,6 @@ export function assertSummaryScheduleIsValid({ weeklySummary: expression }: Rele
     throw invalidOptions(`nothing was changed: notifications.summary is invalid: ${compiled.problem.what}`);
 }
 
-/** Whether the change newly lets the release run pods in every namespace of the cluster. */
-function widensToAllNamespaces({ before, after }: NextRevision): boolean {
-  return after.runsPodsIn === 'all' && before?.runsPodsIn !== 'all';
-}
-
-/** Backups run in pods, so `--bucket` without `--jobs-in` would permit pods everywhere. */
-function assertBucketHasNamespace({ bucket }: ValueFlags, next: NextRevision): void {
-  if (bucket !== undefined && widensToAllNamespaces(next))
-    throw invalidOptions('--bucket needs the namespace of your databases; add --jobs-in NAMESPACE');
-}
-
 /** Helm applies `--set` last, so `--jobs-in shop --set 'workloadNamespaces={ledger}'` would lose `shop`. */
 function assertJobsInIsPermitted({ jobsIn }: ValueFlags, { runsPodsIn }: ReleaseSummary): void {
   // Null means that the user writes the roles, so the manifest does not show where Jobs may run.
@@ -132,46 +123,50 @@ function assertJobsInIsPermitted({ jobsIn }: ValueFlags, { runsPodsIn }: Release
     );
 }
 
-/**
- * `--jobs-in` is meant to limit Jobs to the namespaces in the value `workloadNamespaces`. An empty list permits every
- * watched namespace, so `--jobs-in shop --set workloadNamespaces=null` would do the opposite.
- */
-function assertJobsInKeepsLimit(
-  next: NextRevision,
-  earlierManifest: Manifest | undefined,
-  nextManifest: Manifest,
-): void {
-  // An upgrade empties the list. A release that watches `shop` and `ledger`, and had [shop], would gain `ledger`.
-  const hadList = earlierManifest !== undefined && workloadNamespacesOf(earlierManifest).length > 0;
-  const losesList = hadList && workloadNamespacesOf(nextManifest).length === 0;
-  // A first installation has no list to lose, but can still gain all namespaces.
-  const liftsLimit = losesList || widensToAllNamespaces(next);
-  if (!liftsLimit) return;
-  throw invalidOptions(
-    'nothing was changed: --jobs-in would leave workloadNamespaces empty, which permits all namespaces; do not empty a list of namespaces with --set or --values, but list those that stay',
-  );
-}
-
 async function renderChart(helm: Helm, values: JsonObject, args: readonly string[]): Promise<string> {
   const rendering = await helm.attempt(['template', RELEASE, BUILT_CHART, ...args], values);
   if (!rendering.ok) throw helmError('InvalidOptions', 'nothing was changed', rendering.problem);
   return rendering.output;
 }
 
+const KEEPS_ALL = notice(
+  `this release can run any pod in every namespace, so workloadNamespaces is now ["*"]; to limit that, add --set 'workloadNamespaces={NAMESPACE}'`,
+  'warning',
+);
+
+/** Up to 0.10.0, empty lists permitted pods everywhere. Such a release keeps that, unless the call sets the list. */
+function permitsAllByDefault(
+  values: JsonObject,
+  manifest: Manifest | undefined,
+  { given }: ValueFlags,
+): boolean {
+  const isUnset =
+    scalarTextsAt(values, 'workloadNamespaces').length === 0 && !given.hasKey('workloadNamespaces');
+  return isUnset && manifest !== undefined && podNamespacesOf(manifest) === 'all';
+}
+
 export async function prepareRevision(session: InstallSession, flags: ValueFlags): Promise<NextRevision> {
   const { ports, store, helm, earlier } = session;
   if (earlier) assertImageIsChosen(earlier.values, earlier.version, flags);
-  const startingValues = earlier?.values ?? firstValues(await hasForeignBackupApi(store));
-  const valuesWithFlags = nextValues(startingValues, flags);
-  const { values, warnings } = await dropDeletedNamespaces(session, valuesWithFlags, flags);
+  const earlierManifest = earlier && (await readManifest(ports, earlier.manifest));
+  const stored = earlier?.values ?? firstValues(await hasForeignBackupApi(store));
+  const permittedAll = permitsAllByDefault(stored, earlierManifest, flags);
+  const startingValues = permittedAll ? { ...stored, workloadNamespaces: [ALL_NAMESPACES] } : stored;
+  const dropped = await dropDeletedNamespaces(session, nextValues(startingValues, flags), flags);
 
   // The program is always packed: the chart needs its checksum to render, and only the result shows whether it is used.
   const packed = packProgram();
-  const manifestText = await renderChart(helm, values, [...flags.given.args, ...programArguments(packed)]);
-  const manifest = await readManifest(ports, manifestText);
+  async function render(values: JsonObject) {
+    const manifestText = await renderChart(helm, values, [...flags.given.args, ...programArguments(packed)]);
+    return { values, manifestText, manifest: await readManifest(ports, manifestText) };
+  }
+  const first = await render(dropped.values);
+  const keepsAll = permittedAll && podNamespacesOf(first.manifest) === 'all';
+  // The call has turned the pods off, or narrowed the watched namespaces. A leftover `*` would widen a later call.
+  const { values, manifestText, manifest } =
+    permittedAll && !keepsAll ? await render(omit(dropped.values, 'workloadNamespaces')) : first;
   const after = checkedSummary(ports, manifest);
 
-  const earlierManifest = earlier && (await readManifest(ports, earlier.manifest));
   const before = earlierManifest && summarize(ports, earlierManifest);
   // If the first installation has failed, its chats never got a test message, so all chats count as new.
   const workingManifest = earlier && hasWorked(earlier) ? earlierManifest : undefined;
@@ -185,12 +180,10 @@ export async function prepareRevision(session: InstallSession, flags: ValueFlags
     after,
     chats,
     manifest: manifestText,
-    warnings,
+    warnings: keepsAll ? [KEEPS_ALL, ...dropped.warnings] : dropped.warnings,
   };
 
   assertSummaryScheduleIsValid(after);
-  if (flags.jobsIn.length > 0) assertJobsInKeepsLimit(next, earlierManifest, manifest);
-  assertBucketHasNamespace(flags, next);
   assertJobsInIsPermitted(flags, after);
   await assertNamespacesExist(session, requiredNamespacesOf(manifest));
   if (earlier) await assertStopsNoSchedule(session, earlier.version, manifest);

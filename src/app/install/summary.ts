@@ -13,6 +13,7 @@ import {
   type Manifest,
   type Namespaces,
   namespacesGranting,
+  podNamespacesOf,
   summaryScheduleOf,
 } from './manifest.ts';
 
@@ -94,7 +95,7 @@ export function summarize({ kinds }: Registry, manifest: Manifest): ReleaseSumma
     handovers: acceptingHandover
       .filter((kind) => !managed.includes(kind))
       .map(({ resource }) => resource.kind),
-    runsPodsIn: hasRoles ? namespacesGranting(manifest, 'create', ['jobs', 'pods']) : null,
+    runsPodsIn: hasRoles ? podNamespacesOf(manifest) : null,
     readsLogsIn: hasRoles ? namespacesGranting(manifest, 'get', ['pods/log']) : null,
     backups: destinationsOf(manifest),
     alerts: sinks.map((sink) => summarizeSink(sink, config)),

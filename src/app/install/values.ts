@@ -5,9 +5,11 @@
  * `--jobs-in` changes three values:
  * - `handover`: the kinds whose schedules users may hand over to Minutehand.
  * - `config.namespaces`: the namespaces that the ticks watch. Empty means all.
- * - `workloadNamespaces`: the namespaces in which Minutehand may create Jobs. Empty means all watched ones.
+ * - `workloadNamespaces`: the namespaces in which Minutehand may create Jobs. Empty means those in
+ *   `config.namespaces`, and `*` means all watched ones.
  */
 
+import { ALL_NAMESPACES } from '#app/load/installation.ts';
 import { invalidOptions, rejected } from '#app/result.ts';
 import { VERSION } from '#app/version.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -81,12 +83,13 @@ function withJobsIn(values: JsonObject, namespaces: readonly string[]): JsonObje
   let result: JsonObject = { ...values, handover: union(scalarTextsAt(values, 'handover'), ['cronJob']) };
 
   const permitted = scalarTextsAt(values, 'workloadNamespaces');
-  // If Jobs already run under an empty list, it stays empty. Adding one name would stop the Jobs in all other namespaces.
-  const runsJobsEverywhere = permitted.length === 0 && createsJobs(values);
-  if (!runsJobsEverywhere) result = { ...result, workloadNamespaces: union(permitted, namespaces) };
+  const watched = scalarTextsAt(values, 'config', 'namespaces');
+  // If Jobs already run in all watched namespaces, adding one name would stop them in the others.
+  const followsWatched = permitted.length === 0 && watched.length > 0 && createsJobs(values);
+  if (!followsWatched && !permitted.includes(ALL_NAMESPACES))
+    result = { ...result, workloadNamespaces: union(permitted, namespaces) };
 
   // An empty list already watches these namespaces.
-  const watched = scalarTextsAt(values, 'config', 'namespaces');
   if (watched.length > 0) result = withMembers(result, 'config', { namespaces: union(watched, namespaces) });
   return result;
 }

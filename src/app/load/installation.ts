@@ -16,6 +16,8 @@ import { readCommandLine, type TickParser } from './tick-arguments.ts';
 
 export const CONFIG_MAP = resourceType('', 'v1', 'ConfigMap', 'configmaps');
 export const DEFAULT_INSTALLATION = 'minutehand/minutehand';
+/** In the chart's value `workloadNamespaces`. */
+export const ALL_NAMESPACES = '*';
 
 interface Doubtful {
   /** Why this may be the wrong installation. No run is started with its configuration then. */
@@ -110,11 +112,13 @@ function shardsOf(cronJob: KubeObject | undefined): number {
   return Number(textAt(variable, 'value')) || 1;
 }
 
+/** The result's `workloadNamespaces` is empty if Jobs are permitted in all watched namespaces. */
 export function permissionsOf(files: Json): FoundInstallation['permissions'] {
   const [handover, workloadNamespaces = []] = ['handover', 'workloadNamespaces'].map((key) =>
     textAt(files, key)?.split(' ').filter(Boolean),
   );
-  return handover && { handover, workloadNamespaces };
+  const named = workloadNamespaces.filter((name) => name !== ALL_NAMESPACES);
+  return handover && { handover, workloadNamespaces: named };
 }
 
 /** A trial counts as made by `minutehand install`, which would continue it. */

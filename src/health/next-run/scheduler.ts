@@ -31,7 +31,7 @@ export interface Scheduler {
   readonly isSelected?: (schedule: KubeObject) => boolean;
   /** With several installations, returns the scheduler that covers a schedule. Read it with `schedulerFor`. */
   readonly bySchedule?: (schedule: KubeObject) => Scheduler;
-  /** The chart's values. Empty `workloadNamespaces` permit Jobs in every namespace. */
+  /** The chart's values. `workloadNamespaces` is empty if Jobs are permitted in all watched namespaces. */
   readonly permissions?: Readonly<Record<'handover' | 'workloadNamespaces', readonly string[]>> | undefined;
   readonly installer?: Installer | undefined;
 }

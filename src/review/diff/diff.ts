@@ -149,8 +149,6 @@ export interface ReferentDiff {
   readonly fixed: readonly Diagnostic[];
   readonly fields: readonly FieldDiff[];
   readonly edit?: ManifestEdit;
-  /** An effect of the edit that its fields do not suggest. It matches no guard. */
-  readonly warning?: string;
   /** Runs that its retention deletes on merge. */
   readonly prunes: readonly ObjectKey[];
 }

@@ -55,6 +55,6 @@ export function permissionFix(message: string): string | undefined {
     : 'the values `config` and `handover` grant the permissions';
   const isWorkload =
     ['batch', ''].includes(group) && !roles.includes(RECONCILE) && !['get', 'list'].includes(verb);
-  const namespaces = isWorkload ? ', and `workloadNamespaces` must list the namespace if it is set' : '';
+  const namespaces = isWorkload ? ', and `workloadNamespaces` must permit the namespace' : '';
   return `${bind}; with the Helm chart, ${values}${namespaces}`;
 }

@@ -123,8 +123,8 @@ describe.skipIf(!HELM)('install --export (needs helm)', { timeout: 120_000 }, ()
     ['shard: 2', 'minutehand/values.yaml:1: the chart has no value shard; did you mean "shards"?'],
     ['notifications: { urll: "https://hooks.example/SECRET" }', 'did you mean "url"?'],
     ['extraArgs: [--no-such-flag]', 'no tick could run'],
-    [`backups: { claim: "\${CLAIM}" }`, 'claim'],
-    [`backups: { bucket: "backups/\${CLUSTER}" }`, 'Flux does not substitute'],
+    [`backups: { claim: "\${CLAIM}" }\nworkloadNamespaces: [shop]`, 'claim'],
+    [`backups: { bucket: "backups/\${CLUSTER}" }\nworkloadNamespaces: [shop]`, 'Flux does not substitute'],
   ])('the values %j exit with 64, change nothing, and name %s', async (values, advice) => {
     const before = await withValues(values);
     const { code, stderr, tree } = await runExport(before);
@@ -144,12 +144,19 @@ describe.skipIf(!HELM)('install --export (needs helm)', { timeout: 120_000 }, ()
     expect(tree).toEqual(expected === 0 ? current : before);
   });
 
-  test.each([
-    [BACKUPS, 'each handed-over CronJob stops running'],
-    ['handover: [cronJob]\nbackups: { bucket: backups }', 'any pod in every namespace'],
-  ])('a change of the values to %j gives the one warning: %s', async (values, warning) => {
-    const { stderr } = await runExport(await withValues(values));
-    expect(stderr.split('warning:')).toEqual(['', expect.stringContaining(warning)]);
+  test('removing the handover warns that its CronJobs stop', async () => {
+    const { stderr } = await runExport(await withValues(BACKUPS));
+    expect(stderr.split('warning:')).toEqual([
+      '',
+      expect.stringContaining('each handed-over CronJob stops running'),
+    ]);
+  });
+
+  test('removing the last namespace changes no file', async () => {
+    const before = await withValues('handover: [cronJob]\nworkloadNamespaces: []');
+    const { code, stderr, tree } = await runExport(before);
+    expect([code, stderr]).toEqual([64, expect.stringContaining('managed Jobs; list their namespaces')]);
+    expect(tree).toEqual(before);
   });
 
   test('turning backups off warns of the strategies, and names the CRDs that leave kept.yaml', async () => {

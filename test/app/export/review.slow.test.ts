@@ -96,15 +96,16 @@ describe.skipIf(!HELM || !findProgram('kustomize')).each([
     expect(renewed.text).not.toContain('values.yaml');
   });
 
-  test.each([
-    ['[]', true],
-    ['[shop, default]', false],
-  ])('with workloadNamespaces: %s, diff passes, and warns of all namespaces: %s', async (list, warns) => {
+  test('with workloadNamespaces: ["*"], diff shows the value, and passes a handover in any namespace', async () => {
     const base = await repository();
-    const values = stringify({ ...parse(base['minutehand/values.yaml']), workloadNamespaces: parse(list) });
-    const { code, text } = await diff(base, await exported({ ...base, 'minutehand/values.yaml': values }));
-    const warning = 'Jobs in ALL namespaces, including kube-system; before, it permitted only shop';
-    expect([code, text.includes(warning)]).toEqual([0, warns]);
+    const values = stringify({ ...parse(base['minutehand/values.yaml']), workloadNamespaces: ['*'] });
+    const head = await exported({ ...base, 'minutehand/values.yaml': values });
+    const { code, text } = await diff(base, {
+      ...head,
+      'backups/payouts.yaml': HANDED_OVER.replace('shop', 'default'),
+    });
+    expect([code, text]).toEqual([0, expect.stringMatching(/\+ workloadNamespaces: ["']\*/)]);
+    expect(text).not.toContain('may not create');
   });
 
   test('a handover outside workloadNamespaces gets the steps for an export', async () => {

@@ -20,6 +20,7 @@ async function drop(values: object, { settings = [], jobsIn = [] } = {}) {
 
 test.each([
   [['gone', 'shop', 'ending'], {}, ['shop']],
+  [['*'], {}, ['*']],
   [['gone', 'minutehand'], {}, ['minutehand']],
   [['gone', 'shop'], { jobsIn: ['gone'] }, ['gone', 'shop']],
   [['gone'], { settings: ['workloadNamespaces={shop}'] }, ['gone']],

@@ -47,6 +47,12 @@ describe('the values of the next revision', () => {
       },
     ],
     [
+      '--jobs-in leaves "*" as it is',
+      { workloadNamespaces: ['*'] },
+      { jobsIn: ['shop'] },
+      { handover: ['cronJob'], workloadNamespaces: ['*'] },
+    ],
+    [
       'a trial is resumed, and its namespace stays the only one with Jobs',
       TRIAL,
       { settings: ['config.namespaces=null'] },
@@ -90,8 +96,9 @@ describe('the values of the next revision', () => {
     { config: { cronJob: 'manage' } },
     { config: { jobDriver: 'manage' } },
     { config: { managedJobs: 'manage' } },
-  ])('with %j, --jobs-in does not stop the Jobs in other namespaces', async (earlier) => {
-    const values = nextValues(earlier, await flagsOf({ jobsIn: ['shop'] }));
+  ])('with %j, --jobs-in does not stop the Jobs in other watched namespaces', async (earlier) => {
+    const watching = { ...earlier, config: { ...earlier.config, namespaces: ['bank'] } };
+    const values = nextValues(watching, await flagsOf({ jobsIn: ['shop'] }));
     expect(values).not.toHaveProperty('workloadNamespaces');
   });
 

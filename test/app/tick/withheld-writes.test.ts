@@ -58,6 +58,8 @@ test.each([
   ['workloadNamespaces omits its namespace, and health is off', 3, OTHER_NAMESPACE, false, NO_JOBS],
   ['handover omits its kind, and health is off', 3, NO_HANDOVER, false, NO_JOBS],
   ['the values permit it', 3, PERMITTED, true, NO_JOBS],
+  ['the values permit all namespaces', 3, { ...PERMITTED, workloadNamespaces: '*' }, true, NO_JOBS],
+  ['an older release has an empty list', 3, { ...PERMITTED, workloadNamespaces: '' }, true, NO_JOBS],
   ['the values are unknown', 3, {}, true, NO_JOBS],
 ])('a Job is forbidden while %s: the tick exits with %i', async (_case, code, values, health, message) => {
   const result = await commandOf(values, health, message)('reconcile');

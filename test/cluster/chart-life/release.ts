@@ -6,7 +6,7 @@ import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { request } from '#test/cluster/support/request.ts';
 import { until } from '#test/cluster/support/until.ts';
-import { HELM, NO_VALIDATION } from '#test/support/helm.ts';
+import { ALL_NAMESPACES, HELM, NO_VALIDATION } from '#test/support/helm.ts';
 import { otherVersion } from '#test/support/other-version.ts';
 import { withRepetitions } from '#test/support/test-length.ts';
 
@@ -52,7 +52,9 @@ const renderings = new Map<string, object>();
 /** The classes, strategies and configuration that these values give without a cluster, by name. */
 async function rendered(program: string, values: string) {
   if (!renderings.has(values)) {
-    const { stdout } = await execa(program, ['template', ...NAME, CURRENT, ...VALUES], { input: values });
+    const { stdout } = await execa(program, ['template', ...NAME, CURRENT, ALL_NAMESPACES, ...VALUES], {
+      input: values,
+    });
     const wanted = /^kind: (BackupClass|JobBackupStrategy|ConfigMap)$/m;
     const documents = `${stdout}\n`.split(/^---$/m).filter((text) => wanted.test(text));
     const objects = documents.map((text) => parse(text));
@@ -79,7 +81,9 @@ async function newRelease(program: string) {
     return all;
   }
   async function deploy(chart: string, values: string, ...flags: string[]) {
-    return helm('upgrade', [chart, ...INSTALL, ...VALUES, ...flags], values);
+    // The released chart permits all namespaces without a value.
+    const scope = chart === RELEASED ? [] : [ALL_NAMESPACES];
+    return helm('upgrade', [chart, ...INSTALL, ...scope, ...VALUES, ...flags], values);
   }
 
   async function expectLive(values: string | undefined) {

@@ -14,9 +14,9 @@ testOnSite(
     await site.kubectl('delete namespace sandbox');
     const before = await site.state();
     const last = await failingInstall(site, '', 64);
-    expect(last).toContain('an empty workloadNamespaces would mean all namespaces');
+    expect(last).toContain('workloadNamespaces would be left empty');
     const emptied = await failingInstall(site, '--jobs-in ledger --set workloadNamespaces=null', 64);
-    expect(emptied).toContain('--jobs-in would leave workloadNamespaces empty');
+    expect(emptied).toContain('no namespace is permitted');
     expect(await site.state()).toBe(before);
     await runPrinted(site, last, 'fix:');
     await site.install('--wait 0s');

@@ -56,6 +56,7 @@ testOnSite(
     expect(await site.install('--jobs-in shop')).toMatch(
       /Can run any pod in +ALL namespaces.*A tick has succeeded/s,
     );
+    expect((await site.values()).workloadNamespaces).toEqual(['*']);
     expect(await site.container()).toMatchObject({ image: `${OWN_IMAGE}:${VERSION}` });
     expect(await site.parts()).toEqual([]);
 
@@ -65,5 +66,28 @@ testOnSite(
     expect((await site.container()).image).toMatch(/distroless/);
     await site.install(`--set image.repository=${OWN_IMAGE}`);
     expect(await site.container()).not.toHaveProperty('command');
+  },
+);
+
+testOnSite(
+  'a release that permits all namespaces by default gets "*" once, unless the call limits it',
+  async (site) => {
+    await site.kubectl('create namespace shop');
+    await site.mustHelm(`${INSTALL_RELEASED} --set image.repository=${OWN_IMAGE},handover={cronJob}`);
+    const upgrade = '--set image.repository= --wait 0s';
+    const writesAll = 'workloadNamespaces is now ["*"]';
+    for (const setting of ['workloadNamespaces={shop}', 'config.namespaces={shop}', 'handover=null']) {
+      const preview = await site.install(`${upgrade} --dry-run --set ${setting}`);
+      expect(preview, setting).toMatch(/Can run any pod in +(shop|no namespace) \(was: ALL/);
+      expect(preview, setting).not.toContain(writesAll);
+    }
+
+    expect(await site.install(upgrade)).toContain(writesAll);
+    expect((await site.values()).workloadNamespaces).toEqual(['*']);
+    expect(await site.install('--wait 0s')).not.toContain(writesAll);
+
+    await site.mustHelm('rollback minutehand 1');
+    await site.install(`${upgrade} --set handover=null`);
+    expect(await site.install('--jobs-in shop --wait 0s')).toMatch(/Can run any pod in +shop /);
   },
 );

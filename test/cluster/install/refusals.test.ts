@@ -14,6 +14,7 @@ const REFUSALS = [
   ],
   ['--bucket backups', 64, 'add --jobs-in NAMESPACE'],
   ['--jobs-in shop --set workloadNamespaces={default}', 64, 'permit Jobs in shop there'],
+  ['--set handover={cronJob}', 64, 'no namespace is permitted'],
   ['--set shard=2', 64, 'shard'],
   ['--set extraArgs={--no-such-flag}', 64, 'unknown flag --no-such-flag'],
   ['--set resources.limits.memory=lots', 64, 'lots'],
@@ -45,7 +46,7 @@ testOnSite(
     ]);
 
     const file = join(site.server.folder, 'values.yaml');
-    await writeFile(file, 'handover: [cronJob]\nhealth: { podLogs: true }\n');
+    await writeFile(file, 'handover: [cronJob]\nworkloadNamespaces: ["*"]\nhealth: { podLogs: true }\n');
     // This variable would send Helm to another server.
     const env = { HELM_KUBEAPISERVER: 'https://127.0.0.1:1' };
     const { stdout } = await site.minutehand(`install --dry-run --values ${file} -o json`, { env });

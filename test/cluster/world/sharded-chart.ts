@@ -26,6 +26,7 @@ const VALUES = {
   suspend: true,
   shards: 3,
   handover: ['cronJob'],
+  workloadNamespaces: ['*'],
   health: { enabled: true },
   backups: { bucket: 'backups' },
 };

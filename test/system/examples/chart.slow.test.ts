@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments, stringify } from 'yaml';
+import { podNamespacesOf } from '#app/install/manifest.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { HELM, helmChart, modeValues } from '#test/support/helm.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -77,6 +78,13 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     ['shards: 0', /shards/],
     ['backups: {classes: {own: true}}', /own/],
     ['workloadNamespaces: [""]', /workloadNamespaces/],
+    ['workloadNamespaces: ["pr-*"]', /workloadNamespaces/],
+    ['workloadNamespaces: ["*", a]', /beside other names/],
+    ['{workloadNamespaces: [], handover: [cronJob]}', /no namespace is permitted/],
+    ['{workloadNamespaces: null, backups: {bucket: a}}', /no namespace is permitted/],
+    ['{workloadNamespaces: [], config: {cronJob: manage, namespaces: []}}', /no namespace is permitted/],
+    ['{workloadNamespaces: [], config: {jobDriver: manage}}', /no namespace is permitted/],
+    ['{workloadNamespaces: [], config: {managedJobs: manage}}', /no namespace is permitted/],
     ['{workloadNamespaces: [a], config: {namespaces: [b]}}', /add it to config.namespaces/],
     ['notifications: {url: "https://a.example", existingSecret: b}', /keep one/],
     ['notifications: {url: a.example/hook}', /notifications.url is not valid/],
@@ -260,6 +268,24 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     expect(role.rules[0].resourceNames).toEqual(
       ['0', '1', 'notifications-0', 'notifications-1'].map((suffix) => `minutehand-${suffix}`),
     );
+  });
+
+  test.each([
+    ['workloadNamespaces: []', []],
+    ['workloadNamespaces: [], handover: [snapshotSchedule, etcdDefragPolicy]', []],
+    ['workloadNamespaces: [], handover: [cronJob], rbac: {create: false}', []],
+    ['workloadNamespaces: [], handover: [cronJob], config: {namespaces: [a]}', ['a']],
+    ['workloadNamespaces: ["*"], handover: [cronJob], config: {namespaces: [a]}', ['a']],
+    ['workloadNamespaces: ["*"], handover: [cronJob]', 'all'],
+  ])('with the values {%s}, the account can run pods in %j', async (values, namespaces) => {
+    const objects = documentsOf(await helmChart(['template'], `{${values}}`));
+    expect(podNamespacesOf({ objects, ticks: undefined })).toEqual(namespaces);
+  });
+
+  test('with "*", tenants are told of no binding for workloads', async () => {
+    const maps = await render('{workloadNamespaces: ["*"], tenants: {enabled: true}}', 'ConfigMap');
+    const { data } = maps.find(({ metadata }) => metadata.namespace === 'kube-public');
+    expect(data).not.toHaveProperty('workloadNamespacesBinding');
   });
 
   test('with both lists of namespaces, binds the role for workloads only in workloadNamespaces', async () => {

@@ -387,9 +387,8 @@ export function effectLines(one: ScheduleDiff): readonly EffectLine[] {
   ];
 }
 
-export function referentEffectLines({ broken, fixed, prunes, warning }: ReferentDiff): readonly EffectLine[] {
+export function referentEffectLines({ broken, fixed, prunes }: ReferentDiff): readonly EffectLine[] {
   return [
-    ...(warning === undefined ? [] : [{ label: 'warning', text: maskedText(warning) }]),
     ...(prunes.length === 0 ? [] : [pruneLine(prunes)]),
     ...broken.map(problemLine),
     ...fixed.map(({ what }) => ({ label: 'fixed', text: maskedText(what) })),
