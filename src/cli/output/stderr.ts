@@ -90,11 +90,17 @@ export async function printProblems(
     printNotice(io, item);
 }
 
+/** Other flags take names and paths, which can look like keys. */
+const FREE_TEXT_FLAG = /^--(env|arg|parameter)(=|$)/;
+
 /** The typed command with -n. One that contains a secret is not repeated, because stderr may be a log. */
 function namespaceFix({ argv = [] }: Io, { namespace }: NamespaceNeeded): readonly string[] {
   const end = argv.includes('--') ? argv.indexOf('--') : argv.length;
   const words = argv.toSpliced(end, 0, '-n', namespace);
-  const hasSecret = words.some((word) => maskText(word, newMask()) !== word);
+  const values = words.filter(
+    (word, at) => FREE_TEXT_FLAG.test(word) || FREE_TEXT_FLAG.test(words[at - 1] ?? ''),
+  );
+  const hasSecret = values.some((word) => maskText(word, newMask()) !== word);
   if (hasSecret) return [shell`fix: repeat the command with -n ${namespace}`];
   return [`fix: run minutehand ${words.map(shellQuote).join(' ')}`];
 }

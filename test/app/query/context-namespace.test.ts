@@ -68,6 +68,8 @@ test.each(['run', 'suspend', 'adopt'])(
 
 test.each([
   ['--env DAY=$(id)', "fix: run minutehand run cronjob/salaries --env 'DAY=$(id)' -n shop\n"],
+  ['--env=TOKEN=hunter2', 'fix: repeat the command with -n shop\n'],
+  ['--kubeconfig /tmp/Xk3fP9qLm2Zr8TbW4vNc7HdJ/config', 'HdJ/config -n shop\n'],
   ['--env PASSWORD=hunter2', 'fix: repeat the command with -n shop\n'],
 ])('the fix for run %s is %j', async (flags, fix) => {
   expect((await run(`run cronjob/salaries ${flags}`, 'staging')).stderr).toContain(fix);
