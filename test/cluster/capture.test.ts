@@ -89,8 +89,13 @@ describeOnServer('a capture of a cluster', () => {
     await expectSame(daysAfter(NOW, 2));
   });
 
-  test('records the namespace given with -n', async () => {
+  test('records the namespace given with -n, and no other', async () => {
+    const server = await sharedServer();
+    await createNamespace(server, 'payroll');
+    await create(server, CRON_JOB, withPassword('payroll/salaries'));
+    await create(server, POLICY, defragPolicy('payroll/vault', { spec: { schedule: DAILY } }));
     const captured = await expectSame(daysAfter(NOW, 1), '-n', 'captured');
     expect(captured).toContain('namespaces:\n    - captured');
+    expect(captured).not.toContain('payroll');
   });
 });

@@ -17,6 +17,7 @@ import { canonicalJson } from '#core/object/canonical.ts';
 import { plural } from '#core/text/plural.ts';
 import { omit } from '#review/repository/fields/copies.ts';
 import { recordingStore } from '#store/recording-store.ts';
+import { diagnosticsIn, type Extras, narrowCapture } from './narrow.ts';
 import { openCapture } from './read-capture.ts';
 
 export interface CaptureResult extends UseCaseResult<RedactedCapture['document']> {
@@ -24,7 +25,7 @@ export interface CaptureResult extends UseCaseResult<RedactedCapture['document']
 }
 
 const INEXACT =
-  'this capture gives a different plan than its source, because a masked value affects the result';
+  'this capture gives a different plan than its source, because a masked value or an omitted object affects the result';
 
 /** Whether planning from the serialized capture gives the same change set. Masking a value can change it. */
 async function replaysTo(ports: Ports, text: string, expected: ChangeSet): Promise<boolean> {
@@ -35,6 +36,40 @@ async function replaysTo(ports: Ports, text: string, expected: ChangeSet): Promi
     canonicalJson(toChangeSetDocument(wholeChangeSet(tick, input))) ===
     canonicalJson(toChangeSetDocument(expected))
   );
+}
+
+/** What a capture of some namespaces adds, in the order in which it is tried, until the capture replays. */
+const WIDENINGS: readonly Extras[] = [
+  { clusterScoped: true },
+  { queue: true },
+  { clusterScoped: true, queue: true },
+];
+
+const HAS_QUEUE =
+  "the plan depends on other namespaces' unfinished backups and restore tests, so the file includes them";
+
+interface Serialized extends RedactedCapture {
+  readonly text: string;
+  readonly isExact: boolean;
+  readonly extras?: Extras;
+}
+
+type Serializer = (capture: Capture, expected: ChangeSet) => Promise<Serialized>;
+
+/** Serializes the narrowest capture of the namespaces that replays, or the narrowest of all if none does. */
+async function narrowest(
+  recording: Capture,
+  changeSet: ChangeSet,
+  namespaces: readonly string[],
+  serialize: Serializer,
+): Promise<Serialized> {
+  const expected = { ...changeSet, diagnostics: diagnosticsIn(changeSet.diagnostics, namespaces) };
+  const first = await serialize(narrowCapture(recording, namespaces, {}), expected);
+  for (const extras of first.isExact ? [] : WIDENINGS) {
+    const wider = await serialize(narrowCapture(recording, namespaces, extras), expected);
+    if (wider.isExact) return { ...wider, extras };
+  }
+  return first;
 }
 
 /** Records a tick's input and settings, with secrets masked. */
@@ -70,13 +105,16 @@ export async function capture(
       failedReads: input.failedReads,
     };
     const eventOwners = [...kinds.map((kind) => kind.resource), ...drivers.flatMap(({ orders }) => orders)];
-    const { document, masked } = toCaptureDocument(
-      recording,
-      new Set(eventOwners.map(typeId)),
-      literalPasswords,
-    );
-    const text = serialize(document);
-    const isExact = await replaysTo(ports, text, evaluation.changeSet);
+    const serializeAndReplay: Serializer = async (one, expected) => {
+      const redacted = toCaptureDocument(one, new Set(eventOwners.map(typeId)), literalPasswords);
+      const text = serialize(redacted.document);
+      return { ...redacted, text, isExact: await replaysTo(ports, text, expected) };
+    };
+    const { namespaces } = session.selection;
+    const { document, masked, text, isExact, extras } = namespaces
+      ? await narrowest(recording, evaluation.changeSet, namespaces, serializeAndReplay)
+      : await serializeAndReplay(recording, evaluation.changeSet);
+    if (extras?.queue) notices.push(notice(HAS_QUEUE));
     const values = masked === 0 ? 'no secrets detected' : `${plural(masked, 'value')} masked`;
     const advice = 'the file still contains names, labels, images and commands, so review it before sharing';
     notices.push(notice(`${values}; ${advice}`));

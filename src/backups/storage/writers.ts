@@ -21,13 +21,17 @@ interface Period {
   readonly to: Instant;
 }
 
+export function oldestStrategy(strategies: readonly KubeObject[]): KubeObject | undefined {
+  const age = ({ metadata }: KubeObject): string => `${metadata.creationTimestamp} ${metadata.name}`;
+  return strategies.toSorted((a, b) => compareText(age(a), age(b)))[0];
+}
+
 /**
  * Derives this cluster's ID from its oldest strategy. Every role of the Job driver can list strategies, and their
  * uids differ between clusters with the same manifests.
  */
 export function writerIdOf(strategies: readonly KubeObject[]): string | undefined {
-  const age = ({ metadata }: KubeObject): string => `${metadata.creationTimestamp} ${metadata.name}`;
-  const uid = strategies.toSorted((a, b) => compareText(age(a), age(b)))[0]?.metadata.uid;
+  const uid = oldestStrategy(strategies)?.metadata.uid;
   return uid ? fnv1a64(uid).slice(-8) : undefined;
 }
 

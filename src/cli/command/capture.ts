@@ -17,15 +17,15 @@ keys, tokens, passwords in URLs, and fields, variables, flags or annotations wit
 password, token or secret. Everything else is included, such as names, labels, UIDs, images, addresses,
 commands and messages.
 
-With -n, the file still includes other namespaces, because schedules can refer to them. Set "namespaces"
-in the configuration to exclude them. Only events about schedules, BackupJobs, RestoreJobs and managed
-Jobs are included.
+With -n, the file has only that namespace, and the classes, strategies and repositories that it refers
+to. If one of its backups waits for budgets.maxRunningBackups, the file also has the backups in that
+queue. Only events about schedules, BackupJobs, RestoreJobs and managed Jobs are included.
 
 Equal secrets get the same numbered mask. The command checks that the capture gives the same plan as its
 source.`,
   examples: {
     'Capture the current cluster': 'capture > capture.yaml',
-    'Capture the input of a tick for one namespace': 'capture -n team-a > capture.yaml',
+    'Capture one namespace': 'capture -n team-a > capture.yaml',
     'Capture manifests and a state directory':
       'capture -f examples/etcd-defrag --state /tmp/state > capture.yaml',
     'Plan offline from the capture': 'plan --from capture.yaml',

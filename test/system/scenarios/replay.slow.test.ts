@@ -25,6 +25,20 @@ describe('a capture gives byte for byte the same plan as its source', () => {
   });
 });
 
+describe('a capture of one namespace gives the same plan', () => {
+  test.each(NAMES)('for the scenario %s', async (name) => {
+    const { ticks, ...scenario } = loadScenario(name);
+    const namespace =
+      scenario.objects.find(({ metadata }) => metadata.namespace)?.metadata.namespace ?? 'default';
+    const [replay] = await replayScenario({ ...scenario, ticks: ticks.slice(0, 1) }, undefined, [
+      '-n',
+      namespace,
+    ]);
+    expect(replay.pairs[0]?.source).toMatch(/^exit [0-3]\n\{/);
+    expectSame(replay);
+  });
+});
+
 describe('a capture omits all secrets and still gives the same plan', () => {
   test.each(NAMES)('for the scenario %s', async (name) => {
     const { ticks, ...scenario } = loadScenario(name);

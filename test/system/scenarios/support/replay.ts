@@ -98,6 +98,7 @@ function opened(store: MemoryStore, tick: TickPlan): OpenedStore {
 export async function replayScenario(
   scenario: Scenario,
   change: (object: KubeObject) => KubeObject = (object) => object,
+  selection: readonly string[] = [],
 ): Promise<readonly Replay[]> {
   const replays: Replay[] = [];
   let objects = scenario.objects.map(change);
@@ -109,7 +110,7 @@ export async function replayScenario(
       readText: async () => text,
     };
     const flags = ['--config', CONFIG, '--now', formatInstant(tick.now)];
-    replays.push(await replayOn(flags, world));
+    replays.push(await replayOn([...flags, ...selection], world));
     if (tick !== scenario.ticks.at(-1)) await runMinutehand(['reconcile', ...flags], world);
     objects = [...store.objects()];
   }
