@@ -16,11 +16,11 @@ async function directoryWith(objects: readonly object[], config = {}) {
   return {
     tick: (time: string) => run(`reconcile ${source} ${at(time)}`),
     /** Captures the namespace shop, and checks that the plans of that time and of `later` replay. */
-    async capture(time: string, ...later: string[]) {
+    async capture(time: string, { later = time, exitCode = 0 } = {}) {
       const { code, stdout, stderr } = await run(`capture ${source} -n shop -o json ${at(time)}`);
-      expect(code, stderr).toBe(0);
+      expect(code, stderr).toBe(exitCode);
       await writeFile(join(cwd, 'capture.json'), stdout);
-      for (const now of [time, ...later].map(at)) {
+      for (const now of new Set([time, later].map(at))) {
         const planOf = async (flags: string) => {
           const { schedules, works } = JSON.parse((await run(`plan ${flags} -o json ${now}`)).stdout);
           return { schedules, works };
@@ -48,7 +48,8 @@ test("capture -n has no schedule, run or diagnostic of another namespace's", asy
     job('salaries-1', 'salaries', {}),
   ]);
   await site.tick('03:00');
-  const { text } = await site.capture('03:01');
+  // The duplicate is input that could not be read.
+  const { text } = await site.capture('03:01', { exitCode: 3 });
   expect(text).toContain('"report"');
   expect(text).not.toMatch(/salaries|harbor/);
 });
@@ -77,7 +78,7 @@ test.each([
     kopiur('ClusterRepository', undefined, 'shared', tokyo),
     kopiur('ClusterRepository', undefined, 'legal'),
   ]);
-  expect((await site.capture('02:00', '03:00')).outside).toEqual(outside);
+  expect((await site.capture('02:00', { later: '03:00' })).outside).toEqual(outside);
 });
 
 const [STRATEGY, CLASS] = DUMP_CLASS;

@@ -104,7 +104,7 @@ describe.skipIf(!HELM || !findProgram('kustomize')).each([
       ...head,
       'backups/payouts.yaml': HANDED_OVER.replace('shop', 'default'),
     });
-    expect([code, text]).toEqual([0, expect.stringMatching(/\+ workloadNamespaces: ["']\*/)]);
+    expect([code, text]).toEqual([0, expect.stringContaining('workloadNamespaces: shop → *')]);
     expect(text).not.toContain('may not create');
   });
 
