@@ -17,7 +17,7 @@ import { canonicalJson } from '#core/object/canonical.ts';
 import { plural } from '#core/text/plural.ts';
 import { omit } from '#review/repository/fields/copies.ts';
 import { recordingStore } from '#store/recording-store.ts';
-import { diagnosticsIn, type Extras, narrowCapture } from './narrow.ts';
+import { diagnosticsIn, type Extras, type Narrowing, narrowCapture } from './narrow.ts';
 import { openCapture } from './read-capture.ts';
 
 export interface CaptureResult extends UseCaseResult<RedactedCapture['document']> {
@@ -60,13 +60,13 @@ type Serializer = (capture: Capture, expected: ChangeSet) => Promise<Serialized>
 async function narrowest(
   recording: Capture,
   changeSet: ChangeSet,
-  namespaces: readonly string[],
+  narrowing: Narrowing,
   serialize: Serializer,
 ): Promise<Serialized> {
-  const expected = { ...changeSet, diagnostics: diagnosticsIn(changeSet.diagnostics, namespaces) };
-  const first = await serialize(narrowCapture(recording, namespaces, {}), expected);
+  const expected = { ...changeSet, diagnostics: diagnosticsIn(changeSet.diagnostics, narrowing.namespaces) };
+  const first = await serialize(narrowCapture(recording, narrowing, {}), expected);
   for (const extras of first.isExact ? [] : WIDENINGS) {
-    const wider = await serialize(narrowCapture(recording, namespaces, extras), expected);
+    const wider = await serialize(narrowCapture(recording, narrowing, extras), expected);
     if (wider.isExact) return { ...wider, extras };
   }
   return first;
@@ -112,7 +112,7 @@ export async function capture(
     };
     const { namespaces } = session.selection;
     const { document, masked, text, isExact, extras } = namespaces
-      ? await narrowest(recording, evaluation.changeSet, namespaces, serializeAndReplay)
+      ? await narrowest(recording, evaluation.changeSet, { namespaces, kinds }, serializeAndReplay)
       : await serializeAndReplay(recording, evaluation.changeSet);
     if (extras?.queue) notices.push(notice(HAS_QUEUE));
     const values = masked === 0 ? 'no secrets detected' : `${plural(masked, 'value')} masked`;

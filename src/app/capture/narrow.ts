@@ -7,6 +7,7 @@ import { isOpenOrder } from '#backups/restore/open-restores.ts';
 import { verificationOf } from '#backups/restore-test/verification.ts';
 import { oldestStrategy } from '#backups/storage/writers.ts';
 import type { Capture, CapturedList } from '#core/capture/capture.ts';
+import type { ScheduleKind } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { filterListing, type Listing, objectsIfRead, typeId } from '#core/model/observed.ts';
 import { keyId, keyIn, keyOf } from '#core/object/key.ts';
@@ -14,9 +15,6 @@ import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { itemsAt, textAt } from '#core/object/value-at.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
-import { ownRepository } from '#schedules/snapshot-schedule/lanes.ts';
-import { readPolicy } from '#schedules/snapshot-schedule/policy.ts';
-import { POLICY } from '#schedules/snapshot-schedule/resources.ts';
 
 /** Objects that nothing in the namespaces names, but on which a decision can depend. */
 export interface Extras {
@@ -31,28 +29,28 @@ function hasType(object: KubeObject, type: Pick<ObjectKey, 'group' | 'kind'>): b
 }
 
 /** The classes, strategies and repositories that an object names. Every other reference stays within its namespace. */
-function referencesOf(object: KubeObject): readonly ObjectKey[] {
+function referencesOf(object: KubeObject, kinds: readonly ScheduleKind[]): readonly ObjectKey[] {
   const { spec } = object;
   const strategies = itemsAt(spec, 'strategies').map((one) => textAt(one, 'strategyRef', 'name'));
-  const policy = hasType(object, POLICY) ? readPolicy(object) : undefined;
-  const repositories = policy?.state === 'found' ? policy.policy.repositories : [ownRepository(object)];
   return [
     keyIn(BACKUP_CLASS, '', textAt(spec, 'backupClassName') ?? ''),
     ...[strategyRefOf(object).name, ...strategies].map((name) => keyIn(JOB_BACKUP_STRATEGY, '', name ?? '')),
-    ...repositories.flatMap((one) =>
-      one ? keyIn({ ...one, group: POLICY.group }, one.namespace, one.name) : [],
-    ),
+    ...kinds.flatMap(({ sharedReferents }) => sharedReferents?.(object) ?? []),
   ].filter(({ name }) => name !== '');
 }
 
 /** The keys of everything that these objects refer to, directly or through others. An object may not exist. */
-function referredKeys(roots: readonly KubeObject[], all: readonly KubeObject[]): readonly ObjectKey[] {
+function referredKeys(
+  roots: readonly KubeObject[],
+  all: readonly KubeObject[],
+  kinds: readonly ScheduleKind[],
+): readonly ObjectKey[] {
   const byId = new Map(all.map((object) => [keyId(keyOf(object)), object]));
-  const keys = new Map(roots.flatMap(referencesOf).map((key) => [keyId(key), key]));
+  const keys = new Map(roots.flatMap((one) => referencesOf(one, kinds)).map((key) => [keyId(key), key]));
   // The loop also visits the keys that it adds.
   for (const id of keys.keys()) {
     const object = byId.get(id);
-    for (const key of object ? referencesOf(object) : []) keys.set(keyId(key), key);
+    for (const key of object ? referencesOf(object, kinds) : []) keys.set(keyId(key), key);
   }
   // Each backup records the cluster's ID, which comes from this strategy.
   const oldest = oldestStrategy(all.filter((one) => hasType(one, JOB_BACKUP_STRATEGY)));
@@ -95,11 +93,16 @@ export function diagnosticsIn(
   return all.filter(({ object }) => !object?.namespace || namespaces.includes(object.namespace));
 }
 
-export function narrowCapture(capture: Capture, namespaces: readonly string[], extras: Extras): Capture {
+export interface Narrowing {
+  readonly namespaces: readonly string[];
+  readonly kinds: readonly ScheduleKind[];
+}
+
+export function narrowCapture(capture: Capture, { namespaces, kinds }: Narrowing, extras: Extras): Capture {
   const all = capture.lists.flatMap(({ listing }) => objectsIfRead(listing)).map(({ object }) => object);
   const isOwn = ({ metadata: { namespace } }: KubeObject): boolean =>
     namespace ? namespaces.includes(namespace) : extras.clusterScoped === true;
-  const referred = referredKeys(all.filter(isOwn), all);
+  const referred = referredKeys(all.filter(isOwn), all, kinds);
   const outside = new Set([...referred, ...(extras.queue ? queueAmong(all).map(keyOf) : [])].map(keyId));
 
   function narrowList(list: CapturedList): CapturedList {

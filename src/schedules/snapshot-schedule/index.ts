@@ -8,6 +8,7 @@ import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import { SNAPSHOT_RULES } from './backups.ts';
 import { FAILED_CREATE } from './conditions.ts';
+import { repositoriesNamedBy } from './lanes.ts';
 import { lifecycle } from './lifecycle.ts';
 import { isPrunableFailure, moverJobName, phaseOf, policyOf, runKeys } from './observe.ts';
 import { openSnapshotSchedule } from './open.ts';
@@ -38,6 +39,7 @@ export const snapshotSchedule: ScheduleKind = {
     },
   },
   referents: REFERENTS,
+  sharedReferents: repositoriesNamedBy,
   jobSuffix: '',
   workload: { resource: JOB, phaseOf: jobPhase, recordedName: moverJobName },
   retention,

@@ -1,8 +1,8 @@
 import { isObject } from '#core/object/canonical.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
-import { type PolicyRepository, repositoryOf } from './policy.ts';
-import { SCHEDULE } from './resources.ts';
+import { type PolicyRepository, readPolicy, repositoryOf } from './policy.ts';
+import { POLICY, SCHEDULE } from './resources.ts';
 import { RepositoryRef } from './schema.ts';
 import { isSuspended, type TargetPolicy, type Targets } from './targets.ts';
 
@@ -18,6 +18,17 @@ export function ownRepository(run: KubeObject | undefined): PolicyRepository | u
   return read.success ? repositoryOf(read.data, run?.metadata.namespace ?? '') : undefined;
 }
 
+function repositoryKey({ kind, namespace, name }: PolicyRepository): ObjectKey {
+  return { group: SCHEDULE.group, kind, namespace, name };
+}
+
+/** The repositories that a policy or a run names. */
+export function repositoriesNamedBy(object: KubeObject): readonly ObjectKey[] {
+  const policy = object.kind === POLICY.kind ? readPolicy(object) : undefined;
+  const named = policy?.state === 'found' ? policy.policy.repositories : [ownRepository(object)];
+  return named.filter((one) => one !== undefined).map(repositoryKey);
+}
+
 /** Returns the repositories used by `run`, or by the whole slot. */
 export function lanesOf(targets: Targets, run: KubeObject | undefined): readonly ObjectKey[] {
   if (targets.form === 'unknown') return [];
@@ -28,7 +39,5 @@ export function lanesOf(targets: Targets, run: KubeObject | undefined): readonly
       : [],
   );
   const wanted = own === undefined ? repositories : [own];
-  return distinctBy(wanted, (one) => one.key).map(({ kind, namespace, name }) => {
-    return { group: SCHEDULE.group, kind, namespace, name };
-  });
+  return distinctBy(wanted, (one) => one.key).map(repositoryKey);
 }
