@@ -34,6 +34,7 @@ test.each([
   'suspend cronjob/salaries',
   'suspend cronjob/salaries cronjob/bonus',
   'resume cronjob/salaries',
+  'mute cronjob/salaries --for 1h',
   'adopt plan/db',
   'adopt cronjob/salaries plan/db',
   'verify plan/db',
