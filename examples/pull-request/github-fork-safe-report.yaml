@@ -29,7 +29,6 @@ jobs:
           persist-credentials: ${{ github.event_name == 'merge_group' }}
       - uses: OWNER/minutehand@main
         with:
-          fail-on: recommended
           reports: reports
           comment: false
 

@@ -45,7 +45,6 @@ jobs:
 
       - uses: OWNER/minutehand@main
         with:
-          fail-on: recommended
           reports: reports
           # statuses: cluster # then use fail-on: recommended,cancels
       # The remaining steps are optional.

@@ -199,7 +199,7 @@ describe.skipIf(!canRun('act'))("the guide's workflow (needs root and act)", () 
   const [, workflow = ''] =
     /```yaml\n(.*?)```/s.exec(readFileSync('docs/guides/pull-requests.md', 'utf8')) ?? [];
   const withInputs = (inputs: Variables) =>
-    workflow.replace('fail-on: recommended', () => JSON.stringify(inputs));
+    `${workflow}        with: ${JSON.stringify(inputs)}\n`;
 
   test('an unrelated pull request gets no comment', async () => {
     const opened = await open();
@@ -220,15 +220,15 @@ describe.skipIf(!canRun('act'))("the guide's workflow (needs root and act)", () 
     expect(onMerge(withInputs({ 'fail-on': '' }), opened)).toMatchObject(logging(0, 'pull-requests: write'));
   });
 
-  test('with the default guards, lost data passes with the advice to use recommended', async () => {
+  test('with the default guards, lost data fails', async () => {
     const opened = await open();
     await opened.pull.pushBase(3, { 'deploy/data.yaml': DATA });
     opened.pull.git('-C', '../author', 'merge', '--no-edit', 'main');
     await opened.pull.push(4, {
       'deploy/data.yaml': (text) => text.replace('namespace: shop', 'namespace: store'),
     });
-    expect(onMerge(withInputs({}), opened)).toMatchObject(logging(0, '::warning::This change loses data'));
-    expect(onlyComment(opened.runner).body).toMatch(/loses its data.*fail-on: recommended/s);
+    expect(onMerge(workflow, opened)).toMatchObject(logging(3, 'Check failed'));
+    expect(onlyComment(opened.runner).body).toContain('loses its data');
   });
 
   test('compares a merge group with its parent, and posts no comment', async () => {

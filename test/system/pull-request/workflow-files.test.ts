@@ -85,10 +85,10 @@ test('gitlab-ci.yaml runs for merge requests and keeps its reports, also when a 
   expect(Object.keys(job.variables)).not.toContain('MINUTEHAND_TOKEN');
 });
 
-test('the docs and pipelines recommend the same guards, and the Action keeps its default', () => {
-  expect(ACTION.inputs['fail-on']?.default).toBe('fires-now,cancels,invalid,never-fires,stops,unresolved');
+test("the docs, the pipelines and the Action's default use the same guards", () => {
+  expect(ACTION.inputs['fail-on']?.default).toBe('recommended');
   const texts = [
-    ...['gitlab-ci.yaml', 'github.yaml', 'github-fork-safe-report.yaml'].map(readExample),
+    ...['gitlab-ci.yaml', 'github.yaml'].map(readExample),
     ...['README.md', 'docs/guides/pull-requests.md'].map((page) => readFileSync(page, 'utf8')),
   ];
   for (const text of texts) {

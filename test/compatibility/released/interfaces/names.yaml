@@ -802,7 +802,6 @@ package:
 action inputs:
   - .path.default = .
   - ".base.default = "
-  - .fail-on.default = fires-now,cancels,invalid,never-fires,stops,unresolved
   - .fetch.default = true
   - ".renderer.default = "
   - .statuses.default = none
