@@ -198,8 +198,7 @@ describe.skipIf(!canRun('act'))('github.yaml (needs root and act)', () => {
 describe.skipIf(!canRun('act'))("the guide's workflow (needs root and act)", () => {
   const [, workflow = ''] =
     /```yaml\n(.*?)```/s.exec(readFileSync('docs/guides/pull-requests.md', 'utf8')) ?? [];
-  const withInputs = (inputs: Variables) =>
-    `${workflow}        with: ${JSON.stringify(inputs)}\n`;
+  const withInputs = (inputs: Variables) => `${workflow}        with: ${JSON.stringify(inputs)}\n`;
 
   test('an unrelated pull request gets no comment', async () => {
     const opened = await open();

@@ -19,6 +19,7 @@ import {
 } from '#review/repository/walk/documents.ts';
 import { digest, type FileContents, MAX_DEPTH, type Workspace } from '#review/repository/workspace.ts';
 import { parseIfYaml } from '#source/comparable.ts';
+import { readableByHelm } from '#source/helm-values.ts';
 import { apiVersionsOf } from './api-versions.ts';
 import { lacksObjectFields, withMissingTemplates } from './missing-templates.ts';
 import { canCheckValues } from './own-chart-files.ts';
@@ -171,7 +172,7 @@ export function helmTemplate(
     ...(canCheckValues(chart, [...values, ...flags]) ? [] : ['--skip-schema-validation']),
     ...values.map(
       (text) =>
-        `--values=${join(workspace.write(digest(text), new Map([['values.yaml', text]])), 'values.yaml')}`,
+        `--values=${join(workspace.write(digest(text), new Map([['values.yaml', readableByHelm(text)]])), 'values.yaml')}`,
     ),
     ...flags,
     '--',
