@@ -1,8 +1,11 @@
 import { statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { PIPE_HINT } from '#core/object/placeholder.ts';
+import { MAIN_FILE } from './files/export-header.ts';
+import { findExports } from './files/export-state.ts';
 import { isNotFoundError } from './files/file-diagnostics.ts';
 import { singleFileListing } from './files/list-files.ts';
+import { workTree } from './files/work-tree.ts';
 import { defaultLimits } from './limits.ts';
 import {
   collectManifests,
@@ -47,13 +50,24 @@ export async function readKustomization(request: KustomizationRequest): Promise<
     if (built === 'absent') continue;
     if ('fault' in built) return failedBuild(built.fault);
     const shown = [...builder, dir].join(' ');
-    return collectManifests(singleFileListing(shown, path), () => built, request);
+    const manifests = await collectManifests(singleFileListing(shown, path), () => built, request);
+    const exports = findExports([join(dir, MAIN_FILE)], (file) => textIfReadable(resolve(cwd ?? '.', file)));
+    return exports.length > 0 ? { ...manifests, exports } : manifests;
   }
   return failedBuild({
     code: 'BuildFailed',
     what: `${dir} cannot be built: neither kustomize nor kubectl is on the PATH`,
     fix: `install one of them, or pipe in what it builds: \`kustomize build DIR ${PIPE_HINT}\``,
   });
+}
+
+function textIfReadable(path: string): string | undefined {
+  try {
+    const bytes = workTree.readSmall(path, defaultLimits.fileBytes);
+    return bytes && new TextDecoder().decode(bytes);
+  } catch {
+    return undefined;
+  }
 }
 
 function inspect(path: string): 'folder' | 'absent' | 'other' {

@@ -3,6 +3,7 @@ import { keyOf } from '#core/object/key.ts';
 import type { SourcedObject, UnusableObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { decodeText } from './files/decode-text.ts';
+import { type ExportState, findExports, valuesBeside } from './files/export-state.ts';
 import { unreadable } from './files/file-diagnostics.ts';
 import type { ManifestFile } from './files/list-directory.ts';
 import { type FileListing, type ListRequest, listFiles, standardInput } from './files/list-files.ts';
@@ -40,6 +41,8 @@ export interface Manifests extends ParsedManifest {
   /** A kustomization or Helm chart is among the files. */
   readonly hasRendererInputs?: boolean;
   readonly texts?: readonly SourceText[];
+  /** The directories of `install --export` among the files. */
+  readonly exports?: readonly ExportState[];
   /** The cluster or overlay that they were rendered from. It has the objects of all other kinds. */
   readonly target?: RenderedTarget;
 }
@@ -76,10 +79,15 @@ export async function collectManifests(
   const texts: SourceText[] = [];
   const names = listing.files.map(({ shown }) => shown);
   const pathInChart = chartPathResolver(names);
+  const exportFiles = new Set(
+    names.flatMap((name) => (valuesBeside(name) ? [name, valuesBeside(name)] : [])),
+  );
+  const exportTexts = new Map<string, string>();
   for (const file of listing.files.filter(({ isRendererInput }) => keepsTexts || !isRendererInput)) {
     const { shown, name = '' } = file;
     const read = await bytesOf(file, readFile);
     if (keepsTexts && 'bytes' in read) texts.push({ file: shown, name, text: lenientText(read.bytes) });
+    if (exportFiles.has(shown) && 'bytes' in read) exportTexts.set(shown, lenientText(read.bytes));
     if (!file.isRendererInput) parts.push(parseBytes(file, read, relevance, pathInChart(shown)));
   }
   const hasOverlays = names.some((name) => /\bkustomization\.ya?ml$/.test(name));
@@ -88,6 +96,7 @@ export async function collectManifests(
     relevance?.checksOtherKinds && !hasOverlays ? undefined : relevance,
   );
   const all = [...parts, unique];
+  const exports = findExports(names, (name) => exportTexts.get(name));
   return {
     objects: unique.objects,
     diagnostics: all.flatMap(({ diagnostics }) => diagnostics),
@@ -96,6 +105,7 @@ export async function collectManifests(
     absent: listing.absent,
     ...((hasOverlays || names.some(pathInChart)) && { hasRendererInputs: true }),
     ...(keepsTexts ? { texts } : {}),
+    ...(exports.length > 0 && { exports }),
   };
 }
 

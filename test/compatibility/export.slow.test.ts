@@ -19,6 +19,12 @@ describe.each(releasesWith('export'))('an export of %s', { timeout: 120_000 }, (
     expect(tree['minutehand/minutehand.yaml']).not.toContain(release);
   });
 
+  test('gets a note if it has no checksum of its values, and otherwise fails after an edit of them', async () => {
+    const { code, stdout, stderr } = await validate({ ...files, 'minutehand/values.yaml': 'shards: 2' });
+    const [expected, text] = release === '0.10.0' ? [0, 'has no checksum'] : [3, 'has changed since'];
+    expect([code, (stdout + stderr).replace(/\s+/g, ' ')]).toEqual([expected, expect.stringContaining(text)]);
+  });
+
   test('passes validate, but not without its program', async () => {
     const whole = await validate(files);
     expect(whole.code, whole.stdout + whole.stderr).toBe(0);

@@ -1,3 +1,4 @@
+import { comparedExportFindings } from '#app/load/export-findings.ts';
 import { type Input, NO_INPUT, readInput } from '#app/load/input.ts';
 import { NOT_DECLARED } from '#app/load/installation.ts';
 import type { ManifestSource } from '#app/load/manifest-source.ts';
@@ -112,8 +113,14 @@ export async function diff(
   const overwritten = targets.flatMap(({ overwrites, target }) =>
     overwrites.map((one) => ({ ...one, target })),
   );
+  const exports = comparedExportFindings(
+    repository?.exports.base ?? targets.flatMap(({ inputs }) => inputs[0].input.exports ?? []),
+    repository?.exports.head ?? targets.flatMap(({ inputs }) => inputs[1].input.exports ?? []),
+  );
   const found = {
     ...compared,
+    broken: [...compared.broken, ...exports.caused],
+    totals: { ...compared.totals, invalid: compared.totals.invalid + exports.caused.filter(isError).length },
     schedules: withPlanRenameWarnings(compared.schedules, targets),
     coverage,
     deletions: [...deletions, ...overwritten],
@@ -136,7 +143,7 @@ export async function diff(
   const tripped = guarded.tripped.map((one) => (failedReads ? { ...one, trailers: [] } : one));
   return {
     status: failedReads || tripped.length > 0 ? 'partial' : 'complete',
-    diagnostics: [...read.configWarnings, ...diagnostics, ...warnings],
+    diagnostics: [...read.configWarnings, ...diagnostics, ...exports.earlier, ...warnings],
     notices: [
       ...configurationNotices(targets.map(({ inputs }) => inputs[1])),
       ...(comparison.unresolved.length > 0 ? [] : nothingComparedNotices(request.selection, ticks)),

@@ -51,6 +51,7 @@ export interface TargetSides {
 interface RepositorySides extends Pick<Repository, 'isTracked'> {
   readonly sides: readonly TargetSides[];
   readonly unresolved: readonly UnresolvedChange[];
+  readonly exports: Readonly<Record<'base' | 'head', Repository['exports']>>;
 }
 
 /** Pairs targets by name. A target whose directory moved is paired with the only new one that has the same objects. */
@@ -187,6 +188,7 @@ export async function repositorySides(
     base.kind === 'cluster' ? undefined : base,
   );
   const [before, after] = [rendered.at(-2), rendered.at(-1)];
+  const exports = { base: before?.exports ?? [], head: after?.exports ?? [] };
   const sourceOf = (target: Target, side: SideSource): RenderedSource =>
     toSource(
       { ...target, name: sideName(side) },
@@ -200,7 +202,7 @@ export async function repositorySides(
       ...(after?.isOpenEnded ? after.unreached : []),
     ]);
     const sides = [{ base, head: sourceOf(target, head), targets: [EMPTY_TARGET, target] as const }];
-    return { sides, unresolved, isTracked: after?.isTracked };
+    return { sides, unresolved, exports, isTracked: after?.isTracked };
   }
   const dataTypes = dataTypesOf(scheduleKinds(read));
   const all = pairTargets(before.targets, after.targets);
@@ -255,6 +257,7 @@ export async function repositorySides(
   });
   return {
     isTracked: after.isTracked,
+    exports,
     sides: whole.flatMap(([a, b], index): TargetSides | [] => {
       const [old, fresh] = pairs[index] ?? [a, b];
       const own = uncompared[index] ?? [];

@@ -1,11 +1,10 @@
 /** Reads the directory of `install --export`, and rejects one that has files which the export would replace or hide. */
 
 import { invalidOptions, type MinutehandError } from '#app/result.ts';
-import { isGenerated } from '#source/files/export-header.ts';
+import { isGenerated, VALUES_FILE } from '#source/files/export-header.ts';
 import { type FlatDirectory, type FlatEntry, readFlatDirectory } from '#source/files/flat-directory.ts';
 import { GENERATED_FILES } from './files.ts';
 
-export const VALUES_FILE = 'values.yaml';
 export const KUSTOMIZATION_FILE = 'kustomization.yaml';
 const KUSTOMIZATION_NAMES: readonly string[] = [KUSTOMIZATION_FILE, 'kustomization.yml', 'Kustomization'];
 

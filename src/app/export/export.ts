@@ -13,6 +13,7 @@ import { invalidOptions, MinutehandError, rejected, type UseCaseResult } from '#
 import type { SinkPorts } from '#app/sinks/sink.ts';
 import { VERSION } from '#app/version.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
+import { MAIN_FILE, VALUES_FILE } from '#source/files/export-header.ts';
 import { replaceFiles } from '#source/files/replace-files.ts';
 import { BUILT_CHART, type ProgramArchive, packProgram } from '#source/program-archive.ts';
 import {
@@ -21,9 +22,8 @@ import {
   kustomizationIn,
   readExportDirectory,
   shownPath,
-  VALUES_FILE,
 } from './directory.ts';
-import { generatedFiles, kustomizationText, MAIN_FILE, removedCrds, type YamlWriter } from './files.ts';
+import { generatedFiles, kustomizationText, removedCrds, type YamlWriter } from './files.ts';
 import { exportNotices } from './notices.ts';
 import { valueErrors } from './value-errors.ts';
 import {
@@ -124,10 +124,10 @@ function filesToWrite(
   writer: YamlWriter,
   directory: ExportDirectory,
   generated: ReadonlyMap<string, string>,
-  values: JsonObject,
+  values: string,
 ): ReadonlyMap<string, string> {
   const files = new Map([...generated].filter(([file, text]) => directory.texts.get(file) !== text));
-  if (!directory.texts.has(VALUES_FILE)) files.set(VALUES_FILE, valuesText(writer, values));
+  if (!directory.texts.has(VALUES_FILE)) files.set(VALUES_FILE, values);
   if (kustomizationIn(directory) === undefined) files.set(KUSTOMIZATION_FILE, kustomizationText(writer));
   return files;
 }
@@ -162,8 +162,9 @@ export async function exportManifests(
   assertHasNoVariable(summary, valuesFile);
 
   const programToStore = summary.storedProgram ? program : undefined;
-  const generated = generatedFiles(ports, rendered, programToStore);
-  const files = filesToWrite(ports, directory, generated, values);
+  const source = directory.texts.get(VALUES_FILE) ?? valuesText(ports, values);
+  const generated = generatedFiles(ports, rendered, source, programToStore);
+  const files = filesToWrite(ports, directory, generated, source);
   if (!options.isDryRun && files.size > 0) writeFiles(directory, files);
   const document: ExportDocument = {
     formatVersion: 1,

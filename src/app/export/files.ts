@@ -9,7 +9,7 @@ import { JOB_BACKUP_STRATEGY } from '#backups/api/resources.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';
-import { EXPORT_HEADER } from '#source/files/export-header.ts';
+import { checksumLine, EXPORT_HEADER, MAIN_FILE } from '#source/files/export-header.ts';
 import { parseFile } from '#source/parse.ts';
 import type { ProgramArchive } from '#source/program-archive.ts';
 
@@ -20,7 +20,6 @@ export interface YamlWriter {
 /** The namespace and the CRDs, which must remain when Minutehand is removed. */
 const KEPT_FILE = 'kept.yaml';
 const PROGRAM_FILE = 'program.yaml';
-export const MAIN_FILE = 'minutehand.yaml';
 const STRATEGIES_FILE = 'strategies.yaml';
 export const GENERATED_FILES: readonly string[] = [KEPT_FILE, PROGRAM_FILE, MAIN_FILE, STRATEGIES_FILE];
 
@@ -94,10 +93,15 @@ export function removedCrds(
   return crdKindsIn(earlier).filter((kind) => !kept.includes(kind));
 }
 
-/** Returns the text of each file, by name. `program` is undefined if the ticks run the user's own image. */
+/**
+ * Returns the text of each file, by name.
+ * @param values the text of values.yaml
+ * @param program undefined if the ticks run the user's own image
+ */
 export function generatedFiles(
   writer: YamlWriter,
   rendered: string,
+  values: string,
   program: ProgramArchive | undefined,
 ): ReadonlyMap<string, string> {
   // Helm 3 and 4 differ in the blank lines between documents.
@@ -107,7 +111,7 @@ export function generatedFiles(
   const bodies = {
     [KEPT_FILE]: keptText(writer, textOf(KEPT_FILE)),
     [PROGRAM_FILE]: toYamlDocuments(writer, parts),
-    [MAIN_FILE]: textOf(MAIN_FILE),
+    [MAIN_FILE]: checksumLine(values) + textOf(MAIN_FILE),
     [STRATEGIES_FILE]: textOf(STRATEGIES_FILE),
   };
   return new Map(Object.entries(bodies).map(([file, body]) => [file, `${EXPORT_HEADER}\n${body}`]));

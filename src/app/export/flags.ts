@@ -1,7 +1,8 @@
 /** Rejects the flags of `install` that an export cannot serve. */
 
 import { invalidOptions } from '#app/result.ts';
-import { shownPath, VALUES_FILE } from './directory.ts';
+import { VALUES_FILE } from '#source/files/export-header.ts';
+import { shownPath } from './directory.ts';
 
 const VALUE_FLAGS = ['set', 'values'] as const;
 const CLUSTER_FLAGS = ['kubeconfig', 'context', 'force-conflicts'] as const;

@@ -13,8 +13,9 @@ import { isError } from '#core/model/diagnostic.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { asObject, fieldAt, scalarTextsAt } from '#core/object/value-at.ts';
+import { VALUES_FILE } from '#source/files/export-header.ts';
 import { parseData, parseDocuments } from '#source/parse-data.ts';
-import { type ExportDirectory, nothingChangedError, shownPath, VALUES_FILE } from './directory.ts';
+import { type ExportDirectory, nothingChangedError, shownPath } from './directory.ts';
 import type { YamlWriter } from './files.ts';
 
 /** The flags from which the first export creates values.yaml. Later exports read that file. */

@@ -33,6 +33,8 @@ export interface Input {
   readonly texts?: readonly SourceText[] | undefined;
   /** Set if the manifests were rendered from a repository. */
   readonly target?: Manifests['target'] | undefined;
+  /** The exports among the files. Those of a repository belong to no target, and are not listed here. */
+  readonly exports?: Manifests['exports'] | undefined;
   /** A kustomization or a chart is among the files, so an object may be only a part of the deployed one. */
   readonly mayHavePatches?: boolean | undefined;
 }
@@ -238,6 +240,7 @@ function inputOf(
     absent: read.absent,
     texts: read.texts,
     target: read.target,
+    exports: read.exports,
     mayHavePatches: read.hasRendererInputs,
   };
 }

@@ -206,6 +206,7 @@ export interface LoadedRepository {
   readonly unresolved: readonly Unresolved[];
   /** Describes the unresolved and skipped parts. */
   readonly diagnostics: readonly Diagnostic[];
+  readonly exports: Repository['exports'];
 }
 
 export async function loadRepository(
@@ -215,7 +216,7 @@ export async function loadRepository(
   options: Options,
 ): Promise<LoadedRepository> {
   const [repository] = await renderRepositories(ports, source, settings, options);
-  const { targets = [], unreached = [], isOpenEnded = false } = repository ?? {};
+  const { targets = [], unreached = [], isOpenEnded = false, exports = [] } = repository ?? {};
   const { open = [], skipped = [] } = Object.groupBy(unreached, ({ isUnlisted }) =>
     isOpenEnded && !isUnlisted ? 'open' : 'skipped',
   );
@@ -228,6 +229,7 @@ export async function loadRepository(
   );
   return {
     targets: filled.length === 0 ? [EMPTY_TARGET] : filled,
+    exports,
     unresolved: unresolved.map(toUnresolved),
     diagnostics: distinctDiagnostics([
       ...buildErrors(unresolved),

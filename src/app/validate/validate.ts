@@ -1,5 +1,6 @@
 import { readSettings } from '#app/config/settings.ts';
 import { fromCollected, kindsNeededForCoverage } from '#app/coverage/objects.ts';
+import { exportFindings } from '#app/load/export-findings.ts';
 import { sourceNotices } from '#app/load/installed-settings.ts';
 import type { ManifestSource, RepositorySource } from '#app/load/manifest-source.ts';
 import { readPolicies } from '#app/load/read-policies.ts';
@@ -140,6 +141,7 @@ async function validateRepository(
   const diagnostics = distinctDiagnostics([
     ...results.flatMap((result) => result.diagnostics),
     ...repository.targets.flatMap((target) => renderedFindings(target, checks)),
+    ...exportFindings(repository.exports),
     ...shownAdvice(advice, options),
   ]).sort(compareDiagnostics);
   const notEvaluated = documents.flatMap(({ rules }) => rules.notEvaluated);
@@ -247,6 +249,7 @@ async function validateManifests(
   const diagnostics = [
     ...withObsoleteAsErrors(input.diagnostics),
     ...input.installations.flatMap(({ errors }) => errors),
+    ...exportFindings(input.exports),
     ...(await templateErrors(ports, loaded.config)),
     ...policies.diagnostics,
     ...withStartDiagnostics(findings, mergeProblems(problems, context.references.podProblems()), objects),

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { excludeMatcher } from '#source/files/exclude.ts';
+import type { ExportState } from '#source/files/export-state.ts';
 import { unreadable } from '#source/files/file-diagnostics.ts';
 import type { Fault } from '#source/text/problem.ts';
 import type { ChartRelease } from './charts/chart-release.ts';
@@ -21,6 +22,7 @@ import {
 import { nameRenderers, type Renderer, runRenderer } from './discovery/renderer.ts';
 import { RepositoryError } from './errors.ts';
 import { joinPaths } from './files/checkout.ts';
+import { exportsIn } from './files/exports.ts';
 import { type OpenedSide, openSide, type RepositoryVersion, requireDirectory } from './files/open-side.ts';
 import { trackedWords } from './files/tracked-text.ts';
 import { type Identity, identityOfClone, inferRepositoryIdentity } from './sources/identity.ts';
@@ -54,6 +56,7 @@ export interface Repository {
   readonly changedFiles?: ChangedFiles | undefined;
   /** Files that no entry point reaches and that can affect schedules. The ID of each is its path. */
   readonly unreached: readonly UnrenderedFile[];
+  readonly exports: readonly ExportState[];
   /** The unreached files may still be deployed, by a Flux or Argo CD object that could not be rendered. */
   readonly isOpenEnded: boolean;
   readonly isRendered: (path: string) => boolean;
@@ -135,6 +138,14 @@ function describeUnread(
   };
 }
 
+function describeExports(
+  { roots, context, shown }: RenderedVersion,
+  { entries }: RepositoryRequest,
+): readonly ExportState[] {
+  const isUsed = (file: string): boolean => roots.some(({ used }) => used.has(file));
+  return exportsIn(context, isUsed, entries.length > 0).map((one) => ({ ...one, file: shown(one.file) }));
+}
+
 interface Comparison extends Pick<Repository, 'interim' | 'changedFiles'> {
   /** One list per side. */
   readonly doubtful?: readonly (readonly UnrenderedFile[])[];
@@ -191,6 +202,7 @@ export async function readRepositories(
       targets: targets[index] ?? [],
       entryNames: version.roots.map(({ name }) => name),
       isTracked,
+      exports: describeExports(version, request),
       ...compared,
       ...describeUnread(version, request, doubtful?.[index]),
     }));

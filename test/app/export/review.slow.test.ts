@@ -84,15 +84,18 @@ describe.skipIf(!HELM || !findProgram('kustomize')).each([
     expect(await run('validate --repo .', head)).toEqual(failure);
   });
 
-  test('diff mentions an edit of values.yaml only if no new export has followed it', async () => {
+  test('an edit of values.yaml fails diff and validate until a new export has followed it', async () => {
     const base = await repository();
     const values = base['minutehand/values.yaml'].replace('backups/production', 'backups/other');
     const edited = { ...base, 'minutehand/values.yaml': values };
-    expect((await diff(base, edited)).text).toContain(
-      'run minutehand install --export minutehand, and commit',
-    );
+    const failure = {
+      code: 3,
+      text: expect.stringMatching(/run minutehand install --export \S*minutehand,/),
+    };
+    expect(await diff(base, edited)).toEqual(failure);
+    expect(await run('validate --repo .', edited)).toEqual(failure);
     const renewed = await diff(base, await exported(edited));
-    expect(renewed.text).toContain('backups/other');
+    expect(renewed).toEqual({ code: 0, text: expect.stringContaining('backups/other') });
     expect(renewed.text).not.toContain('values.yaml');
   });
 

@@ -20,6 +20,7 @@ import {
   isTestData,
   joinPaths,
 } from '#review/repository/files/checkout.ts';
+import { exportsIn } from '#review/repository/files/exports.ts';
 import { mentionsFluxKustomization, withoutComments } from '#review/repository/files/text-search.ts';
 import {
   canAffectSchedules,
@@ -31,7 +32,6 @@ import type { UnresolvedRender } from '#review/repository/walk/unresolved-render
 import type { WalkContext } from '#review/repository/walk/walk.ts';
 import { KINDS_WITHOUT_RUNS } from '#source/comparable.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
-import { exportValuesState, staleExportText } from './export-values.ts';
 import { HELMFILE, rendererAdvice } from './renderer-advice.ts';
 
 export interface UnrenderedFile extends UnresolvedInput {
@@ -127,11 +127,6 @@ function whyUnrendered(
   return isRemoved ? cause : `${cause}; ${adviceFor(path, checkout)}`;
 }
 
-function messageOf(path: string, failedBuild: UnresolvedRender | undefined, context: WalkContext): string {
-  if (exportValuesState(path, context) === 'stale') return staleExportText(path);
-  return `${path} may hold a schedule, but ${whyUnrendered(path, failedBuild, context)}`;
-}
-
 /**
  * The unread files that look like schedules. If some Flux or Argo CD object was not followed, every changed file that
  * could feed a build is included too.
@@ -158,9 +153,10 @@ export function findUnrenderedFiles(
     (!isScoped && manifestFiles(context).some(isUndiscovered));
   const isIncomplete = hasUnfollowed || (!isScoped && mayBeDeployed);
   const listsSchedules = !isScoped || unresolvedRenders.some(({ reason }) => reason === 'generator');
+  // They have a check of their own.
+  const exportValues = exportsIn(context, () => true, isScoped).map(({ file }) => file);
   const files = unread.filter((file) => {
-    const state = exportValuesState(file, context);
-    if (state !== undefined) return state === 'stale';
+    if (exportValues.includes(file)) return false;
     return (
       (isIncomplete && isFileChanged(file, workspace) && canFeedBuild(file, hasUnfollowed, context)) ||
       (listsSchedules && looksLikeSchedule(file, mayBeDeployed, context))
@@ -187,7 +183,7 @@ export function findUnrenderedFiles(
       ...(!isIncomplete && !isScoped && { use: isInComponent(path, context) ? 'optional' : 'unused' }),
       ...(failedBuild && { isBehindFailedBuild: true }),
       reason: 'not-rendered',
-      message: messageOf(path, failedBuild, context),
+      message: `${path} may hold a schedule, but ${whyUnrendered(path, failedBuild, context)}`,
       file: shown(checkout.isDirectory(path) ? joinPaths(path, 'Chart.yaml') : path),
       line: 1,
       needsRenderer: rendererAdvice(path, checkout) !== undefined,
