@@ -4,9 +4,9 @@
  */
 
 import { hash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { constants, zstdCompressSync } from 'node:zlib';
+import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 
 /** The build defines this. It does not exist when the source runs directly, as in tests. */
 declare const IS_BUILT: true | undefined;
@@ -17,6 +17,7 @@ const BUILD_DIRECTORY: string = join(
   typeof IS_BUILT === 'undefined' ? '../../dist' : '.',
 );
 export const BUILT_CHART: string = join(BUILD_DIRECTORY, 'chart');
+const BUILT_ARCHIVE = 'program.zst';
 
 /**
  * The archive is split into parts, one for each ConfigMap. A part is sent in one request, in base64, which is a third
@@ -40,14 +41,37 @@ export function checksumOf(parts: readonly string[]): string {
   return hash('sha256', Buffer.concat(parts.map((part) => Buffer.from(part, 'base64'))));
 }
 
-export function packProgram(directory: string = BUILD_DIRECTORY): ProgramArchive {
+function concatenateProgram(directory: string): Buffer {
   const libraries = readdirSync(join(directory, 'lib')).map((name) => `lib/${name}`);
   // The entry point, the main bundle that it loads, and the files in lib/.
   const paths = ['minutehand.mjs', 'program.cjs', ...libraries.sort()];
   const files = paths.map((path) => ({ path, bytes: readFileSync(join(directory, path)) }));
   const index = JSON.stringify(files.map(({ path, bytes }) => [path, bytes.length]));
-  const archive = Buffer.concat([Buffer.from(`${index}\n`), ...files.map(({ bytes }) => bytes)]);
-  const packed = zstdCompressSync(archive, { params: { [constants.ZSTD_c_compressionLevel]: ZSTD_LEVEL } });
+  return Buffer.concat([Buffer.from(`${index}\n`), ...files.map(({ bytes }) => bytes)]);
+}
+
+function compress(archive: Buffer): Buffer {
+  return zstdCompressSync(archive, { params: { [constants.ZSTD_c_compressionLevel]: ZSTD_LEVEL } });
+}
+
+/** The build calls this under its pinned Node, because each version of zstd compresses to other bytes. */
+export function writeBuiltArchive(directory: string): void {
+  writeFileSync(join(directory, BUILT_ARCHIVE), compress(concatenateProgram(directory)));
+}
+
+/** Undefined if the build's archive is missing or damaged, or if a file was patched after the build. */
+function readBuiltArchive(directory: string, content: Buffer): Buffer | undefined {
+  try {
+    const packed = readFileSync(join(directory, BUILT_ARCHIVE));
+    return zstdDecompressSync(packed).equals(content) ? packed : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export function packProgram(directory: string = BUILD_DIRECTORY): ProgramArchive {
+  const content = concatenateProgram(directory);
+  const packed = readBuiltArchive(directory, content) ?? compress(content);
   const parts: string[] = [];
   for (let start = 0; start < packed.length; start += PART_BYTES)
     parts.push(packed.toString('base64', start, start + PART_BYTES));

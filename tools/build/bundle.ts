@@ -3,6 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
+import { writeBuiltArchive } from '#source/program-archive.ts';
 import { bundledPackages, readLockFile } from './bundled-packages.ts';
 import { noticesOf } from './notices.ts';
 import { sbomOf } from './sbom.ts';
@@ -76,13 +77,19 @@ const separate: Plugin = {
 /** `KubeConfig` imports these for API clients, file parsing, proxies and token refresh. Minutehand calls none of that. */
 const UNUSED = /^(?:\.\/gen\/|undici|js-yaml|socks|hpagent|openid-client|rfc4648|jsonpath-plus)/;
 
-const omitUnused: Plugin = {
-  name: 'omit-unused',
+/** `debug` uses this package if it is installed. It is in a clone, but not in a pipeline's build, and both must give the same bytes. */
+const UNDECLARED = /^supports-color$/;
+
+const omit = (filter: RegExp): Plugin => ({
+  name: 'omit',
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: UNUSED }, () => ({ path: 'unused', namespace: 'omitted' }));
+    onResolve({ filter }, () => ({ path: 'unused', namespace: 'omitted' }));
     onLoad({ filter: /^/, namespace: 'omitted' }, () => ({ contents: 'module.exports = {};' }));
   },
-};
+});
+
+// A file of an earlier build would become part of the stored program.
+rmSync(join(directory, 'lib'), { recursive: true, force: true });
 
 const results = await Promise.all([
   build({ ...COMMON, entryPoints: ['src/main.ts'], outfile, format: 'esm', define: { IS_BUILT: 'true' } }),
@@ -104,7 +111,7 @@ const results = await Promise.all([
       ...COMMON,
       stdin: { contents: names.map((name) => `export * from '${name}';`).join('\n'), resolveDir: '.' },
       outfile: join(directory, file),
-      plugins: names.includes(KUBE_CONFIG) ? [omitUnused] : [],
+      plugins: [omit(names.includes(KUBE_CONFIG) ? UNUSED : UNDECLARED)],
       format: 'cjs',
     }),
   ),
@@ -116,6 +123,8 @@ for (const path of SEPARATE_DATA) cpSync(path, join(directory, dataFileOf(path))
 const program = join(directory, 'program.cjs');
 const escaped = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
 writeFileSync(program, readFileSync(program, 'utf8').replace(/[\u0080-\uffff]/g, escaped));
+
+writeBuiltArchive(directory);
 
 // A repository's release of Minutehand is rendered with this copy if its chart is elsewhere.
 rmSync(join(directory, 'chart'), { recursive: true, force: true });

@@ -1,6 +1,7 @@
 /** Summarizes a release from its manifest, for the preview and the JSON output of `install`. */
 
 import type { Config, SinkSettings } from '#app/config/config.ts';
+import { programChecksumOf } from '#app/load/exported-program.ts';
 import type { FoundInstallation } from '#app/load/installation.ts';
 import { alertAfterOf, hasDefaultWait } from '#app/notify/sink-policy.ts';
 import type { Registry } from '#app/ports.ts';
@@ -37,6 +38,8 @@ export interface ReleaseSummary {
   readonly image: string;
   /** Minutehand's code is in ConfigMaps. Otherwise it is in `image`, which the user has built. */
   readonly storedProgram: boolean;
+  /** The start of the stored program's checksum, which tells two builds of one version apart. Null with an own image. */
+  readonly programChecksum: string | null;
   readonly suspended: boolean;
   readonly watches: Namespaces;
   /** The kinds whose schedules the ticks run without a handover. */
@@ -89,6 +92,7 @@ export function summarize({ kinds }: Registry, manifest: Manifest): ReleaseSumma
   return {
     image: textAt(tickContainer(cronJob), 'image') ?? '',
     storedProgram: hasStoredProgram(manifest),
+    programChecksum: (cronJob && programChecksumOf(cronJob)) ?? null,
     suspended,
     watches: config.namespaces ?? 'all',
     schedules: managed.map(({ resource }) => resource.kind),

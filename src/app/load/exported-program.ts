@@ -29,6 +29,11 @@ function partNames(cronJob: KubeObject): readonly string[] {
   return names.filter((name) => PART_NAME.test(name));
 }
 
+/** The start of the checksum of the program that the CronJob mounts. Undefined with an own image. */
+export function programChecksumOf(cronJob: KubeObject): string | undefined {
+  return PART_NAME.exec(partNames(cronJob)[0] ?? '')?.[1];
+}
+
 /** With `--repo`, ConfigMaps are only among the target's manifests, and not among the objects to check. */
 function findConfigMap(
   { objects, target }: Declared,
@@ -48,11 +53,10 @@ async function programProblem(cronJob: KubeObject, declared: Declared): Promise<
   const parts = names.map((name) => findConfigMap(declared, keyOf(cronJob).namespace, name));
   const missing = names.find((_name, index) => parts[index] === undefined);
   if (missing !== undefined) return `the ConfigMap ${missing} is not in the manifests`;
-  const [, checksumInName = ''] = PART_NAME.exec(names[0] ?? '') ?? [];
   const texts = parts.flatMap((part) => Object.values(objectAt(part, 'binaryData')).map(String));
   // Imported here, so that commands without an export need not load the code for hashing and compression.
   const { checksumOf } = await import('#source/program-archive.ts');
-  return checksumOf(texts).startsWith(checksumInName)
+  return checksumOf(texts).startsWith(programChecksumOf(cronJob) ?? '')
     ? undefined
     : 'the content of its ConfigMaps was changed';
 }

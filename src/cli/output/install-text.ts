@@ -19,8 +19,14 @@ function permissionText(namespaces: Namespaces | null): string {
 }
 
 /** Where the ticks get Minutehand's code: from ConfigMaps, or from the user's own image. */
-function programText({ image, storedProgram }: ReleaseSummary): string {
-  return storedProgram ? `in ConfigMaps, on ${image}` : image;
+function programText(
+  { image, storedProgram, programChecksum }: ReleaseSummary,
+  other: ReleaseSummary | null,
+): string {
+  if (!storedProgram) return image;
+  // A checksum means something only beside another one.
+  const isOtherBuild = other?.storedProgram && other.programChecksum !== programChecksum;
+  return `${isOtherBuild ? `build ${programChecksum} ` : ''}in ConfigMaps, on ${image}`;
 }
 
 /** The wait is how long a schedule must be without a success before the sink gets an alert. */
@@ -61,7 +67,8 @@ function kindsText(kinds: readonly string[]): string {
   return kinds.map((kind) => (kind === 'Plan' ? 'backup Plan' : kind)).join(', ') || 'nothing';
 }
 
-const LINES: Readonly<Record<string, (summary: ReleaseSummary) => string>> = {
+/** `other` is the summary on the other side of the change. */
+const LINES: Readonly<Record<string, (summary: ReleaseSummary, other: ReleaseSummary | null) => string>> = {
   Program: programText,
   Ticks: ({ suspended }) => (suspended ? 'suspended' : 'every minute'),
   Watches: ({ watches }) => (watches === 'all' ? 'all namespaces' : watches.join(' ')),
@@ -88,8 +95,8 @@ export function installPreviewText(preview: Change): string {
   const { summary, earlierSummary, earlierVersion, endsTrial } = preview;
   const lines = [`${actionText(preview)}, in the namespace minutehand.`];
   for (const [label, describe] of Object.entries(LINES)) {
-    const value = describe(summary);
-    const earlier = earlierSummary && describe(earlierSummary);
+    const value = describe(summary, earlierSummary);
+    const earlier = earlierSummary && describe(earlierSummary, summary);
     const change = earlier && earlier !== value ? ` (was: ${earlier})` : '';
     lines.push(`  ${label.padEnd(LABEL_WIDTH)}${value}${change}`);
   }

@@ -1,8 +1,11 @@
-import { join } from 'node:path';
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { VERSION } from '#app/version.ts';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { HELM, helmChart } from '#test/support/helm.ts';
 import { otherVersion } from '#test/support/other-version.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
@@ -25,6 +28,12 @@ function firstExport(): Promise<Tree> {
 
 async function withValues(text: string): Promise<Tree> {
   return { ...(await firstExport()), [VALUES]: text };
+}
+
+async function copyOfBuild(): Promise<string> {
+  const directory = await temporaryFolder();
+  cpSync(dirname(sharedBundle()), directory, { recursive: true });
+  return directory;
 }
 
 describe.skipIf(!HELM)('install --export (needs helm)', { timeout: 120_000 }, () => {
@@ -93,6 +102,25 @@ describe.skipIf(!HELM)('install --export (needs helm)', { timeout: 120_000 }, ()
     expect(await exported({}, WITH_BACKUPS, { bundle })).toEqual(await firstExport());
   });
 
+  test("the program has the bytes of the build's archive, however this Node would compress it", async () => {
+    const directory = await copyOfBuild();
+    const archive = join(directory, 'program.zst');
+    const packed = zstdCompressSync(zstdDecompressSync(readFileSync(archive)));
+    writeFileSync(archive, packed);
+    const tree = await exported({}, '', { bundle: join(directory, 'minutehand.mjs') });
+    const parts = objectsIn(tree, 'program').flatMap(({ binaryData }) => Object.values<string>(binaryData));
+    expect(parts.join('') === packed.toString('base64')).toBe(true);
+  });
+
+  test('another build of the same version is marked in the summary', async () => {
+    const directory = await copyOfBuild();
+    appendFileSync(join(directory, 'program.cjs'), '// patched\n');
+    const before = await firstExport();
+    const { stdout, tree } = await runExport(before, '', { bundle: join(directory, 'minutehand.mjs') });
+    const [was, is] = [before, tree].map((one) => /minutehand-program-(\w+)-0/.exec(one[MAIN])[1]);
+    expect(stdout).toMatch(new RegExp(`Program +build ${is} in ConfigMaps.*\\(was: build ${was} in`));
+  });
+
   test("a changed value appears in the summary, and the user's files keep their bytes", async () => {
     const own = {
       [VALUES]: `# ours\n${BACKUPS}`,
@@ -101,6 +129,7 @@ describe.skipIf(!HELM)('install --export (needs helm)', { timeout: 120_000 }, ()
     };
     const { stdout, tree } = await runExport({ ...(await firstExport()), ...own });
     expect(stdout).toMatch(/Backups +backups \(was: backups\/production\)/);
+    expect(stdout).not.toMatch(/Program.*(was|build)/);
     expect(tree).toMatchObject(own);
     expect(tree[MAIN]).not.toContain('backups/production');
   });

@@ -91,7 +91,14 @@ function define(): void {
     const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
     expect(image.config.Labels['org.opencontainers.image.version']).toBe(version);
     const others = readdirSync(join(image.root, 'app')).filter((name) => !/\.[cm]js$/.test(name));
-    expect(others.sort()).toEqual(['LICENSE', 'THIRD-PARTY-NOTICES.txt', 'chart', 'lib', 'sbom.cdx.json']);
+    expect(others.sort()).toEqual([
+      'LICENSE',
+      'THIRD-PARTY-NOTICES.txt',
+      'chart',
+      'lib',
+      'program.zst',
+      'sbom.cdx.json',
+    ]);
   });
 }
 

@@ -9,9 +9,11 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { packProgram } from '#source/program-archive.ts';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { runWorkflow, type WorkflowRun } from './act.ts';
 import type { Comment } from './mock-host.ts';
 import { EXAMPLE, GIT_ENV, openPullRequest, type PullRequest } from './repository.ts';
@@ -54,6 +56,10 @@ beforeAll(async () => {
 });
 
 afterAll(() => rmSync(shared, { recursive: true }));
+
+test("a pipeline's build has the same program as a clone's, so both export the same bytes", () => {
+  expect(packProgram(join(shared, 'program')).sha256).toBe(packProgram(dirname(sharedBundle())).sha256);
+});
 
 interface Opened {
   readonly pull: PullRequest;
