@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse, parseAllDocuments, stringify } from 'yaml';
+import { exported, WITH_BACKUPS } from '#test/app/export/workspace.ts';
 import { findProgram } from '#test/support/find-program.ts';
 import { HELM, helmChart } from '#test/support/helm.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
@@ -62,26 +63,25 @@ async function reconcileFlux(server: ApiServer, path = 'clusters/production'): P
   }
 }
 
-async function syncChart(server: ApiServer, { metadata, spec }: Manifest): Promise<void> {
-  const { namespace } = spec.destination;
-  if (spec.syncPolicy.syncOptions.includes('CreateNamespace=true'))
-    await mustKubectl(server, ['create', 'namespace', namespace]);
-  const flags = ['-n', namespace, '--include-crds', '--no-hooks', '--api-versions=apps/v1/Deployment'];
-  const objects = documentsOf(
-    await helmChart(['template', metadata.name, ...flags], spec.source.helm.values),
-  );
+/** Applies the export wave by wave. Argo CD moves a Namespace before its first object, and waits for new CRDs. */
+async function syncExport(server: ApiServer, path: string): Promise<void> {
+  const cwd = await temporaryFolder(await exported({}, WITH_BACKUPS));
+  const objects = documentsOf((await execa('kustomize', ['build', path], { cwd })).stdout);
   await apply(
     server,
-    objects.filter(({ kind }) => kind === 'CustomResourceDefinition'),
+    objects.filter(({ kind }) => kind === 'Namespace'),
   );
-  await awaitDefinitions(server);
-  await apply(server, objects);
+  for (const wave of [...new Set(objects.map(waveOf))].sort((a, b) => a - b)) {
+    const inWave = objects.filter((one) => waveOf(one) === wave);
+    await apply(server, inWave);
+    if (inWave.some(({ kind }) => kind === 'CustomResourceDefinition')) await awaitDefinitions(server);
+  }
 }
 
 const ROOT: Manifest = parse(readFileSync('examples/gitops/argo-cd/root.yaml', 'utf8'));
 
 async function syncArgoCd(server: ApiServer, application: Manifest = ROOT): Promise<void> {
-  if (application.spec.source.helm) return syncChart(server, application);
+  if (application.metadata.name === 'minutehand') return syncExport(server, application.spec.source.path);
   const objects = await build('argo-cd', application.spec.source.path);
   // An Application with unlimited retries outlasts the others of its wave.
   const patienceOf = ({ spec }: Manifest): number => Number(spec?.syncPolicy?.retry?.limit === -1);

@@ -20,6 +20,15 @@ metadata:
   labels: {{- merge (include "minutehand.labels" .root | fromYaml) (.labels | default dict) | toYaml | nindent 4 }}
 {{- end }}
 
+{{/*
+The annotation of the CronJobs and their settings. Argo CD stops a failed sync only between waves, so a rejected CRD,
+role or policy leaves these as they are. They share one wave, because Argo CD starts no further wave while the ticks
+fail, and the fix could be in it.
+*/}}
+{{- define "minutehand.tickWave" -}}
+argocd.argoproj.io/sync-wave: "1"
+{{- end }}
+
 {{/* Takes root and image. Puts global.imageRegistry in the place of the image's registry, and keeps its path. */}}
 {{- define "minutehand.image" -}}
 {{- $registry := (.root.Values.global).imageRegistry | default "" | trimSuffix "/" }}

@@ -80,6 +80,12 @@ apiVersion: {{ dir $api }}
 kind: {{ base $api }}
 {{ include "minutehand.metadata" (dict "root" $ "name" $name "labels" (dict "app.kubernetes.io/component" "backups")) }}
   annotations:
+    {{- if eq (base $api) "BackupClass" }}
+    {{ include "minutehand.tickWave" $ }}
+    {{- else }}
+    {{- /* The pods of a new strategy cannot run under the old ticks, so it waits for their CronJob. */}}
+    argocd.argoproj.io/sync-wave: "2"
+    {{- end }}
     kustomize.toolkit.fluxcd.io/substitute: disabled
 spec: {{- toYaml $spec | nindent 2 }}
 {{- end }}

@@ -1,6 +1,8 @@
 apiVersion: v1
 kind: ConfigMap
 {{ include "minutehand.metadata" (dict "root" $ "name" "minutehand" "namespace" .Release.Namespace) }}
+  annotations:
+    {{ include "minutehand.tickWave" $ }}
 data:
   config.yaml: |
     {{- include "minutehand.config" . | nindent 4 }}

@@ -17,6 +17,8 @@ metadata:
   namespace: {{ $.Release.Namespace | quote }}
   {{- /* The commands of every release take a CronJob with the name label minutehand for an installation. */}}
   labels: {{- set (include "minutehand.labels" $ | fromYaml) "app.kubernetes.io/name" "minutehand-summary" | toYaml | nindent 4 }}
+  annotations:
+    {{ include "minutehand.tickWave" $ }}
 spec:
   schedule: {{ quote . }}
   timeZone: Etc/UTC

@@ -41,9 +41,13 @@ const NAMESPACE: KubeObject = {
 
 /**
  * For the ConfigMaps with the parts of the program. A part is too large for a client-side apply. Without PruneLast,
- * Argo CD would prune the old program before it applies the new one.
+ * Argo CD would prune the old program before it applies the new one. It stops a failed sync only between waves, so the
+ * parts come first: if one is rejected, nothing else has changed.
  */
-const PART_ANNOTATIONS = { 'argocd.argoproj.io/sync-options': 'ServerSideApply=true,PruneLast=true' };
+const PART_ANNOTATIONS = {
+  'argocd.argoproj.io/sync-options': 'ServerSideApply=true,PruneLast=true',
+  'argocd.argoproj.io/sync-wave': '-1',
+};
 
 export function kustomizationText({ toYaml }: YamlWriter): string {
   const type = { apiVersion: 'kustomize.config.k8s.io/v1beta1', kind: 'Kustomization' };

@@ -7,7 +7,7 @@ import { matrix } from '#test/support/test-length.ts';
 
 const EXAMPLES = {
   HelmRelease: 'examples/gitops/flux/minutehand/release.yaml',
-  Application: 'examples/gitops/argo-cd/applications/minutehand.yaml',
+  Application: 'examples/argo-cd/chart-application.yaml',
 };
 const APPS = readFileSync('test/fixtures/own-values/shop.yaml', 'utf8');
 const VALUES = [

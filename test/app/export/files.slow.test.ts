@@ -53,6 +53,7 @@ describe.skipIf(!HELM)('install --export (needs helm)', { timeout: 120_000 }, ()
     expect(tree[MAIN]).toContain('missing or changed; apply the whole export again');
     expect(objectsIn(tree, 'program')[0].metadata.annotations).toEqual({
       'argocd.argoproj.io/sync-options': 'ServerSideApply=true,PruneLast=true',
+      'argocd.argoproj.io/sync-wave': '-1',
     });
   });
 
@@ -63,6 +64,8 @@ describe.skipIf(!HELM)('install --export (needs helm)', { timeout: 120_000 }, ()
         'kustomize.toolkit.fluxcd.io/prune': 'disabled',
         'argocd.argoproj.io/sync-options': 'Delete=false,Prune=false',
       });
+    for (const { metadata } of crds)
+      expect(metadata.annotations['argocd.argoproj.io/compare-options']).toBe('IgnoreExtraneous');
     const updated = crds.filter(
       ({ metadata }) => metadata.annotations['kustomize.toolkit.fluxcd.io/ssa'] !== 'IfNotPresent',
     );
@@ -71,6 +74,22 @@ describe.skipIf(!HELM)('install --export (needs helm)', { timeout: 120_000 }, ()
     const specsOf = (objects: typeof crds) =>
       new Set(objects.filter(({ spec }) => spec?.names).map(({ spec }) => spec));
     expect(specsOf(crds)).toEqual(specsOf(rendered));
+  });
+
+  test('Argo CD applies the program first, then the roles, the CronJobs with their settings, and the strategies', async () => {
+    const alerts = 'notifications: { type: slack, existingSecret: chat, summary: "0 8 * * 1" }';
+    const tree = await exported({ [VALUES]: BACKUPS + alerts });
+    const objects = ['kept', 'program', 'minutehand', 'strategies'].flatMap((file) => objectsIn(tree, file));
+    const waves = Object.groupBy(
+      objects,
+      (one) => one.metadata.annotations?.['argocd.argoproj.io/sync-wave'] ?? 0,
+    );
+    const kindsOf = (wave: number) => new Set(waves[wave].map(({ kind }) => kind));
+    expect(waves[-1]).toEqual(objectsIn(tree, 'program'));
+    expect(kindsOf(1)).toEqual(new Set(['BackupClass', 'ConfigMap', 'CronJob']));
+    expect(waves[2]).toEqual(objectsIn(tree, 'strategies'));
+    expect([...kindsOf(0).intersection(kindsOf(1))]).toEqual(['ConfigMap']);
+    expect(waves[1].find(({ kind }) => kind === 'ConfigMap').metadata.name).toBe('minutehand');
   });
 
   test('a second export changes nothing', async () => {

@@ -14,10 +14,10 @@ import { exported, readTree, type Tree, WITH_BACKUPS } from './workspace.ts';
 const PROGRAM = 'minutehand/program.yaml';
 const HANDED_OVER = readFileSync('test/fixtures/install/handed-over.yaml', 'utf8');
 
-function manifestOf(guide: string): string {
+function installSection(guide: string): string {
   const section = sectionOf(readFileSync(`docs/guides/${guide}.md`, 'utf8'), 'Install');
   expect(section).toContain(`minutehand install --export minutehand ${WITH_BACKUPS}\n`);
-  return blocksOf(section).find(({ language }) => language === 'yaml').text;
+  return section;
 }
 
 function fluxFiles(): Tree {
@@ -25,15 +25,15 @@ function fluxFiles(): Tree {
   return {
     'backups/plan.yaml': example['backups/plan.yaml'],
     'clusters/production/namespaces.yaml': example['clusters/production/namespaces.yaml'],
-    'clusters/production/minutehand.yaml': manifestOf('flux'),
+    'clusters/production/minutehand.yaml': blocksOf(installSection('flux')).find(
+      ({ language }) => language === 'yaml',
+    ).text,
   };
 }
 
 function argoFiles(): Tree {
-  const example = readTree(resolve('examples/gitops/argo-cd'));
-  const application = parse(example['applications/minutehand.yaml']);
-  Object.assign(application.spec, parse(manifestOf('argo-cd')));
-  return { ...example, 'applications/minutehand.yaml': stringify(application) };
+  installSection('argo-cd');
+  return readTree(resolve('examples/gitops/argo-cd'));
 }
 
 async function run(line: string, tree: Tree) {

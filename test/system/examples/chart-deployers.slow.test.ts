@@ -84,6 +84,7 @@ describe.skipIf(!HELM)('the chart under each deployer (needs helm)', () => {
     for (const { annotations } of crds)
       expect(annotations).toEqual({
         'helm.sh/resource-policy': 'keep',
+        'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
         'argocd.argoproj.io/sync-options': 'Delete=false,Prune=false',
         'kustomize.toolkit.fluxcd.io/prune': 'disabled',
       });
@@ -115,7 +116,7 @@ describe.skipIf(!HELM)('the chart under each deployer (needs helm)', () => {
 
   test('the Flux and Argo CD examples give the same release, with the class of their Plan', async () => {
     const [, release] = documentsOf(read('examples/gitops/flux/minutehand/release.yaml'));
-    const application = parse(read('examples/gitops/argo-cd/applications/minutehand.yaml'));
+    const application = parse(read('examples/argo-cd/chart-application.yaml'));
     expect(parse(application.spec.source.helm.values)).toEqual(release.spec.values);
     const objects = documentsOf(await asArgoCd(stringify(release.spec.values)));
     for (const example of ['flux', 'argo-cd']) {

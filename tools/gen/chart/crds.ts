@@ -37,6 +37,8 @@ const OPERATOR_APIS: Readonly<Record<string, string>> = {
 const KEEP = {
   'helm.sh/resource-policy': 'keep',
   'argocd.argoproj.io/sync-options': 'Delete=false,Prune=false',
+  // Otherwise a CRD that the values no longer need would keep the Application out of sync.
+  'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
   'kustomize.toolkit.fluxcd.io/prune': 'disabled',
 };
 

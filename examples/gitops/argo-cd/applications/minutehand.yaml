@@ -8,14 +8,9 @@ spec:
   project: default
   destination: { server: "https://kubernetes.default.svc", namespace: minutehand }
   source:
-    repoURL: https://git.example/OWNER/minutehand.git
+    repoURL: https://git.example/OWNER/fleet.git
     targetRevision: main
-    path: charts/minutehand
-    helm:
-      values: |
-        image: { repository: registry.example/minutehand }
-        backups: { bucket: backups/production }
-        workloadNamespaces: [shop]
+    path: minutehand # minutehand install --export writes this directory
   syncPolicy:
     automated: { prune: true, selfHeal: true }
-    syncOptions: [CreateNamespace=true, ServerSideApply=true]
+    syncOptions: [ServerSideApply=true]
