@@ -715,7 +715,8 @@ spec:
       list_databases() { # TIMESTAMP from before the dump
         local change any='{"$exists":true}'
         local commands='[{"o.create":'$any'},{"o.drop":'$any'},{"o.applyOps.o.create":'$any'}]'
-        if change=$(query_oplog --fields=ts --query='{"ts":{"$gt":'"$1"'},"op":"c","$or":'"$commands}") && [ -z "$change" ]; then
+        if change=$(query_oplog --fields=ts --query='{"ts":{"$gt":'"$1"'},"op":"c","$or":'"$commands}") &&
+          [ -z "$change" ]; then
           logged_databases 'done dumping'
         else
           databases_after_oplog archive
@@ -814,7 +815,8 @@ spec:
       }
 
       replay() { # DATABASE, or * for all
-        try_tool mongorestore --archive=<(read_oplog select "$DUMP" "$1" 2>log.oplog) "${INSERT_OPTIONS[@]}" --drop --oplogReplay
+        try_tool mongorestore --archive=<(read_oplog select "$DUMP" "$1" 2>log.oplog) \
+          "${INSERT_OPTIONS[@]}" --drop --oplogReplay
       }
 
       explain_failed_replay() {
@@ -823,7 +825,8 @@ spec:
         cause=${cause%%: \{*}
         case $cause in
           *'applyOps: (Unauthorized)'*)
-            echo 'the login may not replay it. Give it the roles readWriteAnyDatabase and dbAdminAnyDatabase, and restore again'
+            echo 'the login may not replay it.' \
+              'Give it the roles readWriteAnyDatabase and dbAdminAnyDatabase, and restore again'
             ;;
           *'connection('* | *'server selection'* | *'(NotWritablePrimary)'* | \
             *'(PrimarySteppedDown)'* | *'(Interrupted'* | *'(Shutdown'*)

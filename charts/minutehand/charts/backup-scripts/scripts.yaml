@@ -289,7 +289,8 @@ mongodb/export.sh: |
   list_databases() { # TIMESTAMP from before the dump
     local change any='{"$exists":true}'
     local commands='[{"o.create":'$any'},{"o.drop":'$any'},{"o.applyOps.o.create":'$any'}]'
-    if change=$(query_oplog --fields=ts --query='{"ts":{"$gt":'"$1"'},"op":"c","$or":'"$commands}") && [ -z "$change" ]; then
+    if change=$(query_oplog --fields=ts --query='{"ts":{"$gt":'"$1"'},"op":"c","$or":'"$commands}") &&
+      [ -z "$change" ]; then
       logged_databases 'done dumping'
     else
       databases_after_oplog archive
@@ -388,7 +389,8 @@ mongodb/load.sh: |
   }
 
   replay() { # DATABASE, or * for all
-    try_tool mongorestore --archive=<(read_oplog select "$DUMP" "$1" 2>log.oplog) "${INSERT_OPTIONS[@]}" --drop --oplogReplay
+    try_tool mongorestore --archive=<(read_oplog select "$DUMP" "$1" 2>log.oplog) \
+      "${INSERT_OPTIONS[@]}" --drop --oplogReplay
   }
 
   explain_failed_replay() {
@@ -397,7 +399,8 @@ mongodb/load.sh: |
     cause=${cause%%: \{*}
     case $cause in
       *'applyOps: (Unauthorized)'*)
-        echo 'the login may not replay it. Give it the roles readWriteAnyDatabase and dbAdminAnyDatabase, and restore again'
+        echo 'the login may not replay it.' \
+          'Give it the roles readWriteAnyDatabase and dbAdminAnyDatabase, and restore again'
         ;;
       *'connection('* | *'server selection'* | *'(NotWritablePrimary)'* | \
         *'(PrimarySteppedDown)'* | *'(Interrupted'* | *'(Shutdown'*)

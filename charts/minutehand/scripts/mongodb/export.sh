@@ -26,7 +26,8 @@ await_usable_entry() {
 list_databases() { # TIMESTAMP from before the dump
   local change any='{"$exists":true}'
   local commands='[{"o.create":'$any'},{"o.drop":'$any'},{"o.applyOps.o.create":'$any'}]'
-  if change=$(query_oplog --fields=ts --query='{"ts":{"$gt":'"$1"'},"op":"c","$or":'"$commands}") && [ -z "$change" ]; then
+  if change=$(query_oplog --fields=ts --query='{"ts":{"$gt":'"$1"'},"op":"c","$or":'"$commands}") &&
+    [ -z "$change" ]; then
     logged_databases 'done dumping'
   else
     databases_after_oplog archive

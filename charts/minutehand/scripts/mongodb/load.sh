@@ -23,8 +23,8 @@ create_collection() { # DATABASE.COLLECTION DEFINITION
   run_tool mongorestore --drop --db="${name%%.*}" --collection="${name#*.}" --dir=empty/collection.bson
 }
 
-# A dump without its oplog is no snapshot, so it can hold a unique value twice. An index cannot be built over both documents, but an
-# index that exists makes mongorestore skip the second one.
+# A dump without its oplog is no snapshot, so it can hold a unique value twice. An index cannot be built over both
+# documents, but an index that exists makes mongorestore skip the second one.
 load_with_unique_indexes_first() { # DATABASE, or * for all
   local database=$1 name definition patterns=()
   print_stored_definitions "$DUMP" | without_internal >definitions
@@ -81,7 +81,8 @@ load_without_oplog() { # DATABASE, or * for all
 
 # mongorestore loads the documents, replays the oplog, and only then builds the indexes.
 replay() { # DATABASE, or * for all
-  try_tool mongorestore --archive=<(read_oplog select "$DUMP" "$1" 2>log.oplog) "${INSERT_OPTIONS[@]}" --drop --oplogReplay
+  try_tool mongorestore --archive=<(read_oplog select "$DUMP" "$1" 2>log.oplog) \
+    "${INSERT_OPTIONS[@]}" --drop --oplogReplay
 }
 
 # Prints why the replay has failed, or fails the step if a load without the oplog is no remedy.
@@ -92,7 +93,8 @@ explain_failed_replay() {
   cause=${cause%%: \{*}
   case $cause in
     *'applyOps: (Unauthorized)'*)
-      echo 'the login may not replay it. Give it the roles readWriteAnyDatabase and dbAdminAnyDatabase, and restore again'
+      echo 'the login may not replay it.' \
+        'Give it the roles readWriteAnyDatabase and dbAdminAnyDatabase, and restore again'
       ;;
     *'connection('* | *'server selection'* | *'(NotWritablePrimary)'* | \
       *'(PrimarySteppedDown)'* | *'(Interrupted'* | *'(Shutdown'*)

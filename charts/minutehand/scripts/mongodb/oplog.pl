@@ -1,5 +1,5 @@
-# Reads a gzipped archive of mongodump --oplog, and prepares it for a replay. mongorestore rejects --oplogReplay together
-# with a selection of collections, so the archive itself must hold only what may be restored.
+# Reads a gzipped archive of mongodump --oplog, and prepares it for a replay. mongorestore rejects --oplogReplay
+# together with a selection of collections, so the archive itself must hold only what may be restored.
 # It is in Perl, because the image's tools cannot write BSON. It uses no module, because the image has only perl-base.
 # The format: https://github.com/mongodb/mongo-tools/blob/master/common/archive/spec.md
 #

@@ -5,8 +5,8 @@
 # Leaves: a line in it for each call of `record`
 export CONTENTS="${CONTENTS:-$PWD/contents}"
 
-# The kind is databases, excluded, missing, stale, uncertain, unchecked, lagSeconds, oplog, compression or identity. The other
-# arguments are the text.
+# The kind is databases, excluded, missing, stale, uncertain, unchecked, lagSeconds, oplog, compression or identity.
+# The other arguments are the text.
 record() {
   local kind="$1"
   shift
