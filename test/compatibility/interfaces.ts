@@ -39,7 +39,7 @@ export const FIXTURES: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The directory of each release, oldest first. It holds what the release has stored, unless an earlier one stored the same. */
-export const RELEASES = [
+const RELEASES = [
   '.',
   '0.2.0',
   '0.2.0-56adae44',

@@ -41,7 +41,7 @@ async function deploy({ sql, secrets }, state: 'fresh' | 'light'): Promise<void>
   const { PGHOST, PGPORT, PGPASSWORD } = secrets['orders-backup'];
   const env = { DB: 'postgres', DB_HOST: PGHOST, DB_PORT: PGPORT, DB_PASSWORD: PGPASSWORD };
   const manage = (...words: string[]) =>
-    execa('.venv/bin/python', ['manage.py', ...words], { cwd: CHECKOUT, env });
+    execa(`${CHECKOUT}/.venv/bin/python`, ['manage.py', ...words], { cwd: CHECKOUT, env });
   await manage('migrate');
   if (state === 'light') await manage('shell', '-c', USE_HEALTHCHECKS);
 }
