@@ -85,7 +85,7 @@ describe.each(Object.keys(SERVICES))('a sink of the type %s', (type) => {
       expect.stringMatching(
         /^🔴 .*is invalid.*<\/pre> .{3} @\u200beveryone <\u200b@\u200b1> \[a\]\(b\) &lt;/s,
       ),
-      expect.stringMatching(/^✅ .*\/a recovered; it was invalid \(Invalid\) for 1 min/s),
+      expect.stringMatching(/^✅ .*\/a recovered; its alert \(invalid, Invalid\) lasted 1 min/s),
     ]);
   });
 

@@ -207,6 +207,16 @@ const newest = { backup: 'db-0614', result: 'Passed', completedAt: june(14) } as
 const broken = (name: string, cause?: string) =>
   schedule(name, { health: 'stuck', problem: { message: 'its pod is pending', cause: parseCause(cause) } });
 
+test('a failure after which its schedule was suspended has not ended', () => {
+  const { incidents, ...rest } = incident('parked', june(9), { failed: 1 }, 'timeout', {
+    health: 'suspended',
+  });
+  const unrecovered = { ...rest, incidents: incidents.map((one) => ({ ...one, recoveredAt: undefined })) };
+  const text = plainBody(notification([unrecovered])).lines.join('\n');
+  expect(text).toContain('Suspended after a failure: CronJob shop/parked (1 run)');
+  expect(text).not.toContain('have ended');
+});
+
 test('a summary has what is broken now, lost slots, outages, ended failures, backups and gaps in the history', () => {
   const { lines } = plainBody(
     notification([

@@ -46,7 +46,10 @@ function stateText(health: EventDocument['health']): string {
   return isPause({ health }) ? 'paused' : health;
 }
 
-/** The whole minutes for which an ended alert's problem lasted. A flapping one has been healthy for a while. */
+/**
+ * The whole minutes for which an ended alert lasted. Its problem is older by the sink's wait, or began before the
+ * installation. A flapping schedule has been healthy for a while.
+ */
 function durationOf({ status, since, endedAt, flapping }: EventDocument): number {
   const calm = flapping && status === 'recovered' ? FLAPPING_SECONDS : 0;
   const seconds = (parseInstant(endedAt ?? since) ?? 0) - (parseInstant(since) ?? 0) - calm;
@@ -64,7 +67,7 @@ function headline(event: ChatEvent): string {
   if (status === 'firing') return `is ${stateText(health)}`;
   if (status === 'reminder') return `has been ${health} since ${since}`;
   const delay = missed ? '; this could not be sent earlier' : '';
-  return `${ENDINGS[status]}; it was ${health} (${reason}) for ${durationsText([event])}, from ${since}${delay}`;
+  return `${ENDINGS[status]}; its alert (${health}, ${reason}) lasted ${durationsText([event])}, from ${since}${delay}`;
 }
 
 function headOf(events: Entry, named: Entry, quote: Quote): string {
@@ -73,7 +76,7 @@ function headOf(events: Entry, named: Entry, quote: Quote): string {
   const names = named.map((event) => quote(alertSubjectText(event))).join(', ');
   if (events.length === 1) return `${names} ${headline(first)}`;
   const count = `${grouped(events.length)} schedules`;
-  if (status === 'recovered') return `${count} recovered after ${durationsText(events)}: ${names}`;
+  if (status === 'recovered') return `${count} recovered after alerts of ${durationsText(events)}: ${names}`;
   if (status !== 'firing' && status !== 'reminder') return `${count} ${GROUP_ENDINGS[status]}: ${names}`;
   const state = status === 'firing' ? stateText(health) : `still ${health}`;
   return `${count} are ${state}${first.hasOnlyExitCode ? ', and only their logs say why' : ''}: ${names}`;

@@ -103,13 +103,18 @@ function outageLine(outage: Outage, quote: Quote): Line {
   ];
 }
 
-/** Names the schedules whose failures have ended. It has one line, whatever their number. */
-function endedSection(affected: readonly Affected[], quote: Quote): Section {
+/** Names the schedules that have failed, and need no attention now. It has one line, whatever their number. */
+function pastSection(title: string, label: string, affected: readonly Affected[], quote: Quote): Section {
   const textOf = ({ schedule, incidents }: Affected): string =>
     `${nameOf(schedule, quote)} (${plural(totalHarm(incidents).failed, 'run')})`;
-  const line = (): Line => [`Failures that have ended: ${firstFew(affected, ENDED_NAMES, textOf)}`];
+  const line = (): Line => [`${title}: ${firstFew(affected, ENDED_NAMES, textOf)}`];
   const { length } = affected;
-  return { label: 'with ended failures', rank: 'rest', count: length, perLine: length, line };
+  return { label, rank: 'rest', count: length, perLine: length, line };
+}
+
+/** A suspension hides a failure, and does not end it. */
+function isHiddenByPause({ schedule, incidents }: Affected): boolean {
+  return schedule.health === 'suspended' && incidents.some(({ recoveredAt }) => recoveredAt === undefined);
 }
 
 /** In order: gaps, open problems, lost slots, surges, and the failures that have ended. */
@@ -121,6 +126,8 @@ export function problemSections({ schedules, gaps }: Week, quote: Quote): readon
   const { withLostSlots = [], withOnlyFailures = [] } = Object.groupBy(ended, ({ incidents }) =>
     incidents.some(hasLostOrStuck) ? 'withLostSlots' : 'withOnlyFailures',
   );
+  const hidden = withOnlyFailures.filter(isHiddenByPause);
+  const recovered = withOnlyFailures.filter((one) => !isHiddenByPause(one));
   const ofGaps = outages.filter(({ isGap }) => isGap);
   const ofSurges = outages.filter(({ isGap }) => !isGap);
   return [
@@ -132,6 +139,7 @@ export function problemSections({ schedules, gaps }: Week, quote: Quote): readon
     linePerItem(ofSurges.length === 1 ? 'outage' : 'outages', 'rest', ofSurges, (outage) =>
       outageLine(outage, quote),
     ),
-    endedSection(withOnlyFailures, quote),
+    pastSection('Suspended after a failure', 'suspended after a failure', hidden, quote),
+    pastSection('Failures that have ended', 'with ended failures', recovered, quote),
   ];
 }

@@ -70,7 +70,7 @@ test('schedules with one cause are one entry, whatever their containers, pods an
     '🔴 2 schedules are failing: `CronJob shop/a`, `CronJob shop/b`',
     '🔴 `CronJob shop/c` is failing: `container c exited with 137`',
     '🔴 `CronJob shop/d` is failing: `container d exited with 1`',
-    '✅ 2 schedules recovered after 10 min: `CronJob shop/e`, `CronJob shop/f`',
+    '✅ 2 schedules recovered after alerts of 10 min: `CronJob shop/e`, `CronJob shop/f`',
   ]);
   expect(slackText(of(events))).toContain('Cause: `…-&gt;10.96.0.5:5432 refused …`');
 });
@@ -159,9 +159,9 @@ describe('jobs that fail together', () => {
 });
 
 test.each([
-  ['a recovery', [{}], 'recovered; it was failing (RunFailed) for 2 h, from 2026-11-29T01:10:00Z'],
-  ['a recovery after a calm hour of a flapping job', [{ flapping: true }], 'for 1 h, from'],
-  ['two recoveries', [{}, { since: NOW - 2700 }], '2 schedules recovered after 45 min to 2 h'],
+  ['a recovery', [{}], 'recovered; its alert (failing, RunFailed) lasted 2 h, from 2026-11-29T01:10:00Z'],
+  ['a recovery after a calm hour of a flapping job', [{ flapping: true }], 'lasted 1 h, from'],
+  ['two recoveries', [{}, { since: NOW - 2700 }], '2 schedules recovered after alerts of 45 min to 2 h'],
 ])('%s says how long the failure lasted', (_title, changes, expected) => {
   const events = changes.map((change) => ({ ...ended('recovered'), since: NOW - 7200, ...change }));
   expect(slackText(of(events))).toContain(expected);
