@@ -119,7 +119,11 @@ argocd.argoproj.io/sync-wave: "1"
 {{- $_ := set $config "jobDriver" "manage" }}
 {{- end }}
 {{- if not $config.namespaces }}{{ $_ := unset $config "namespaces" }}{{ end }}
-{{- $sinks := concat ((.Values.notifications).sinks | default list) (($config.notifications).sinks | default list) }}
+{{- $sinks := list }}
+{{- range (.Values.notifications).sinks }}
+{{- $sinks = append $sinks (merge (deepCopy .) (empty $.Values.notifications.alertAfter | ternary dict (dict "alertAfter" $.Values.notifications.alertAfter))) }}
+{{- end }}
+{{- $sinks = concat $sinks (($config.notifications).sinks | default list) }}
 {{- with $sinks }}{{ $_ := set $config "notifications" (set ($config.notifications | default dict) "sinks" .) }}{{ end }}
 {{- with (.Values.notifications).cluster }}
 {{- if ne . (($config.notifications).cluster | default .) }}{{ fail "notifications.cluster and config.notifications.cluster differ; keep one" }}{{ end }}

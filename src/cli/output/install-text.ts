@@ -56,10 +56,9 @@ function defaultWaitLines({ alerts }: ReleaseSummary): readonly string[] {
   ];
 }
 
-function alertsText({ alerts, weeklySummary }: ReleaseSummary): string {
-  const sinks = alerts.map(sinkText);
+function alertLines({ alerts, weeklySummary }: ReleaseSummary): readonly string[] {
   const summary = weeklySummary === null ? [] : [`a summary at ${weeklySummary} UTC`];
-  return [...sinks, ...summary].join('; ') || 'off';
+  return alerts.length === 0 ? ['off'] : [...alerts.map(sinkText), ...summary];
 }
 
 /** Writes "backup Plan", because a new user does not know the kind Plan yet. */
@@ -68,7 +67,9 @@ function kindsText(kinds: readonly string[]): string {
 }
 
 /** `other` is the summary on the other side of the change. */
-const LINES: Readonly<Record<string, (summary: ReleaseSummary, other: ReleaseSummary | null) => string>> = {
+type Describe = (summary: ReleaseSummary, other: ReleaseSummary | null) => string | readonly string[];
+
+const LINES: Readonly<Record<string, Describe>> = {
   Program: programText,
   Ticks: ({ suspended }) => (suspended ? 'suspended' : 'every minute'),
   Watches: ({ watches }) => (watches === 'all' ? 'all namespaces' : watches.join(' ')),
@@ -77,7 +78,7 @@ const LINES: Readonly<Record<string, (summary: ReleaseSummary, other: ReleaseSum
   'Can run any pod in': ({ runsPodsIn }) => permissionText(runsPodsIn),
   'Can read logs in': ({ readsLogsIn }) => permissionText(readsLogsIn),
   Backups: ({ backups }) => backups.join(', ') || 'off',
-  Alerts: alertsText,
+  Alerts: alertLines,
   Heartbeat: ({ heartbeat }) => (heartbeat ? 'on' : 'off'),
 };
 /** The longest label, and two spaces. */
@@ -91,14 +92,23 @@ function actionText({ version, earlierVersion }: Change): string {
   return `Upgrade Minutehand ${earlierVersion} to ${version}`;
 }
 
+function withChange(values: readonly string[], earlier: readonly string[]): readonly string[] {
+  if (values.length === 1 && earlier.length === 1)
+    return values[0] === earlier[0] ? values : [`${values[0]} (was: ${earlier[0]})`];
+  return [
+    ...values.map((text) => (earlier.includes(text) ? text : `${text} (new)`)),
+    ...earlier.filter((text) => !values.includes(text)).map((text) => `(was: ${text})`),
+  ];
+}
+
 export function installPreviewText(preview: Change): string {
   const { summary, earlierSummary, earlierVersion, endsTrial } = preview;
   const lines = [`${actionText(preview)}, in the namespace minutehand.`];
   for (const [label, describe] of Object.entries(LINES)) {
-    const value = describe(summary, earlierSummary);
-    const earlier = earlierSummary && describe(earlierSummary, summary);
-    const change = earlier && earlier !== value ? ` (was: ${earlier})` : '';
-    lines.push(`  ${label.padEnd(LABEL_WIDTH)}${value}${change}`);
+    const values = [describe(summary, earlierSummary)].flat();
+    const earlier = earlierSummary ? [describe(earlierSummary, summary)].flat() : values;
+    for (const [index, text] of withChange(values, earlier).entries())
+      lines.push(`  ${(index === 0 ? label : '').padEnd(LABEL_WIDTH)}${text}`);
   }
   lines.push(...defaultWaitLines(summary));
   const isFirstInstallation = earlierVersion === null;

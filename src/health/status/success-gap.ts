@@ -41,6 +41,7 @@ function mayHideSuccess(entry: AnyEntry, series: ReadonlyMap<string, RunSeries>,
 
 function causeOf({ reason, message, freeze }: Health): string {
   if (freeze !== undefined) return freezeText(freeze);
+  if (reason === 'Suspended') return `${message}; resume it, and its next success ends this`;
   const isOnSchedule = reason === 'Succeeded' || reason === 'FailingIntermittently';
   return isOnSchedule ? 'no later slot has finished; check the schedule and its last edit' : message;
 }

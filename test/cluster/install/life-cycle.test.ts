@@ -27,7 +27,7 @@ testOnSite(
     );
     expect(second).toMatch(/Can run any pod in +shop \(was: no namespace\)\n/);
     expect(second).toMatch(
-      /Backups +backups\/production \(was: off\)\n +Alerts +slack, after the default wait, except for the namespaces pr-\* \(was: slack, after the default wait\)\n.*\n\nThe default wait is 35 min /,
+      /Backups +backups\/production \(was: off\)\n +Alerts +default: slack, after the default wait, except for the namespaces pr-\* \(was: default: slack, after the default wait\)\n.*\n\nThe default wait is 35 min /,
     );
     expect(second).toContain('Set heartbeat.url in a file, and run minutehand install --values FILE');
 

@@ -187,6 +187,14 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     expect((await configOf(values)).notifications.sinks.map(({ name }) => name)).toEqual(names);
   });
 
+  test('notifications.alertAfter applies to each sink beside it that sets none', async () => {
+    const own = '{name: own, type: slack, urlEnv: A, selector: a=b, alertAfter: 2h}';
+    const { notifications } = await configOf(
+      `notifications: {existingSecret: a, alertAfter: 0s, sinks: [${TEAM}, ${own}]}`,
+    );
+    expect(notifications.sinks.map(({ alertAfter }) => alertAfter)).toEqual(['0s', '0s', '2h']);
+  });
+
   test('a pager needs notifications.cluster, which reaches the configuration', async () => {
     const values = (more: string) => `notifications: {existingSecret: a, type: pagerduty, ${more}}`;
     expect((await configOf(values('cluster: prod'))).notifications.cluster).toBe('prod');

@@ -14,7 +14,7 @@ import { alertSubjectText, type EventDocument } from './notification.ts';
 
 const ENDINGS: Readonly<Record<AlertEndReason, string>> = {
   recovered: 'recovered',
-  suspended: 'was suspended',
+  suspended: 'is suspended',
   muted: 'was muted',
   deleted: 'was deleted, or is no longer watched',
   unrouted: 'is no longer routed here',
@@ -23,7 +23,7 @@ const ENDINGS: Readonly<Record<AlertEndReason, string>> = {
 
 const GROUP_ENDINGS: Readonly<Record<AlertEndReason, string>> = {
   recovered: 'recovered',
-  suspended: 'were suspended',
+  suspended: 'are suspended',
   muted: 'were muted',
   deleted: 'were deleted, or are no longer watched',
   unrouted: 'are no longer routed here',
