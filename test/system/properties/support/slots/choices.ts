@@ -44,7 +44,8 @@ export function choicesOf(seed: number) {
     const from = step + below(30);
     const [first, second] = [localAt(from), localAt(from + 5 + below(35))].sort();
     const holiday = hasDays && percent(50) ? localAt(step + below(30)).slice(0, 10) : undefined;
-    return { freeze: percent(70) ? [first, second] : undefined, holiday };
+    // Half an hour across Lord Howe's change ends at its start, and an empty range is invalid.
+    return { freeze: percent(70) && first !== second ? [first, second] : undefined, holiday };
   }
 
   function sketch(name: string, earlier: readonly Sketch[]): Sketch {
