@@ -1,9 +1,10 @@
 /** Runs the commands of the guide to exports. The controllers of Flux and Argo CD do not run. */
 
-import { appendFileSync, readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { expect } from 'vitest';
+import { parse, stringify } from 'yaml';
 import { blocksOf, sectionOf } from '#test/cluster/readme/blocks.ts';
 import { readAssets } from '#test/cluster/support/assets.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';
@@ -45,7 +46,11 @@ async function openShell(site: Site) {
     const { all } = await execa('bash', ['-euc', script], options);
     return all;
   }
-  return { run, addValues: (text: string) => appendFileSync(join(cwd, 'minutehand/values.yaml'), text) };
+  function setValues(text: string): void {
+    const file = join(cwd, 'minutehand/values.yaml');
+    writeFileSync(file, stringify({ ...parse(readFileSync(file, 'utf8')), ...parse(text) }));
+  }
+  return { run, setValues };
 }
 
 testOnSite(
@@ -79,7 +84,7 @@ testOnSite(
 testOnSite(
   "the hints of status and notify test name an export's steps, which end the problems",
   async (site) => {
-    const { run, addValues } = await openShell(site);
+    const { run, setValues } = await openShell(site);
     const status = () => run('minutehand status -n shop -o json');
     await site.kubectl('create namespace shop');
     await run(`minutehand install --export minutehand\n${APPLY}`);
@@ -89,7 +94,7 @@ testOnSite(
       'value handover (edit values.yaml, run minutehand install --export DIR, and apply',
     );
 
-    addValues(`handover: [cronJob]\nworkloadNamespaces: [shop]\n${blocks('Add alerts', 'yaml')[0]}`);
+    setValues(`handover: [cronJob]\nworkloadNamespaces: [shop]\n${blocks('Add alerts', 'yaml')[0]}`);
     await run(EXPORT_AGAIN + APPLY);
     await site.kubectl('delete rolebinding minutehand.minutehand.workloads -n shop');
     expect(await status()).toContain('apply the export again, so that ticks may create Jobs');
