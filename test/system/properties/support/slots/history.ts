@@ -197,7 +197,8 @@ export class History {
       return false;
     }
     for (const run of existing) run.seenAt = this.now;
-    confirmSlots(this.ledger, this.previousTick);
+    // The run history begins with the first complete tick, so it need not explain the slots before that.
+    if (this.previousTick > 0) confirmSlots(this.ledger, this.previousTick);
     this.previousTick = this.now;
     this.edited.clear();
     return true;
