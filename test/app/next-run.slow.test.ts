@@ -76,7 +76,8 @@ describe.skipIf(!HELM)('the next run, from the rendered chart and manifests', ()
     ['workloadNamespaces={bare}', "add shop to the chart's value workloadNamespaces"],
     ['handover=null', "add cronJob to the chart's value handover"],
     ['backups.classes.postgres-17=null', 'BackupClass postgres-17 does not exist'],
-    ['backups.bucket=', 'backups.bucket'],
+    // The classes with their own bucket remain.
+    ['backups.bucket=', 'BackupClass postgres-17 is removed'],
     ['config.backupPlan=observe', 'only the Cozystack backup controller'],
     ['suspend=true', "Minutehand's CronJob is suspended"],
     [undefined, "Minutehand's CronJob is removed"],

@@ -276,7 +276,8 @@ export function viewOf(series: RunSeries, assessed: Assessed): SeriesView {
       run.phase === 'failed' ? explainRun(series, run, evidence) : explainActiveRun(series, run, context),
     withGonePod: (found, run) => withGonePod(found, series, run, context),
     readsLogs: evidence.logTail !== undefined,
-    deletedFailures: () => (isUnhealthyReason(diagnosis) ? deletedFailureSlots(series, context) : []),
+    deletedFailures: () =>
+      isUnhealthyReason(diagnosis) ? deletedFailureSlots(series, context, !assessed.isObserved) : [],
     causeOfDeleted: (slot) =>
       deletedJobWarning(series.object, evidence, instant(slot - 1)) ??
       (isUnhealthyReason(diagnosis) ? diagnosis.cause : undefined),

@@ -78,19 +78,20 @@ function fatesOf(
   series: RunSeries,
   outcomes: RunOutcomes,
   context: HealthContext,
+  needsProof = false,
 ): readonly Fate[] {
   if (slots.length === 0) return [];
   const records = context.recordsOf(series.name);
   const withEvent = minutesWithFailureEvent(series, context);
   // Before an edit, the schedule may have been suspended, or have had other slots.
   const edited = editedAt(series.object, context.now, series.timingFields) ?? 0;
-  const mayBeHeld = mayHoldSlots(series, outcomes);
+  const mayLackRun = needsProof || mayHoldSlots(series, outcomes);
   return slots.map((slot): Fate => {
     const recorded = recordedOutcome(series, records, slot);
     if (recorded === 'skipped' || recorded === 'missed') return 'idle';
     if (recorded === 'failed' || withEvent.has(Math.floor(slot / 60))) return 'failed';
     if (series.absence !== 'failure') return 'unknown';
-    const hasStarted = slot === series.handled || (slot > edited && !mayBeHeld);
+    const hasStarted = slot === series.handled || (slot > edited && !mayLackRun);
     return hasStarted ? 'failed' : 'unknown';
   });
 }
@@ -109,11 +110,18 @@ function slotsSinceSuccess(series: RunSeries, { lastSuccess }: RunOutcomes): rea
   return slotsBetween(series, from, series.handled);
 }
 
-/** The slots of an unhealthy series whose runs have failed and are gone, newest first. */
-export function deletedFailureSlots(series: RunSeries, context: HealthContext): readonly Instant[] {
+/**
+ * The slots of an unhealthy series whose runs have failed and are gone, newest first.
+ * @param isManaged ticks start its runs. They may have been stopped before the history began, so each slot needs proof.
+ */
+export function deletedFailureSlots(
+  series: RunSeries,
+  context: HealthContext,
+  isManaged: boolean,
+): readonly Instant[] {
   const outcomes = outcomesOf(series);
   const slots = slotsWithoutRun(series, outcomes, slotsSinceSuccess(series, outcomes));
-  const fates = fatesOf(slots, series, outcomes, context);
+  const fates = fatesOf(slots, series, outcomes, context, isManaged);
   return slots.filter((_, index) => fates[index] === 'failed');
 }
 

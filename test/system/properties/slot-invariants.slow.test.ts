@@ -13,6 +13,12 @@ const EXPECTED_EVENTS = [
   ...['success is left out', 'repeat starts'],
 ];
 
+test('slots that passed in an outage before the first stored history are not recorded as failed', async () => {
+  const history = new History(20_261_449);
+  await history.play();
+  expect(history.breaches, history.log.join('\n')).toEqual([]);
+});
+
 test(
   `in ${HISTORIES} random histories, no slot runs twice, too early or out of turn, and none vanishes`,
   async () => {

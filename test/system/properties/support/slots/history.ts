@@ -57,6 +57,7 @@ export class History {
   private second = 0;
   private actor: Actor = 'tick';
   private outageEnd = 0;
+  private firstTick = 0;
   private previousTick = 0;
   private hasNews = true;
   /** The schedules that were edited since the last complete tick. */
@@ -197,8 +198,8 @@ export class History {
       return false;
     }
     for (const run of existing) run.seenAt = this.now;
-    // The run history begins with the first complete tick, so it need not explain the slots before that.
-    if (this.previousTick > 0) confirmSlots(this.ledger, this.previousTick);
+    confirmSlots(this.ledger, this.previousTick);
+    this.firstTick ||= this.now;
     this.previousTick = this.now;
     this.edited.clear();
     return true;
@@ -289,7 +290,7 @@ export class History {
       const items = schedules.find((one) => one.name === name).history?.slots ?? [];
       const slots = slotsWithoutRun(this.ledger, name, secondsAt(this.ledger.clock, BUSY_STEPS + 10));
       this.events.push(...slots.map(() => 'slot without a run'));
-      this.breaches.push(...breachesOfHistory(name, slots, items));
+      this.breaches.push(...breachesOfHistory(name, slots, items, this.firstTick));
       for (const { slot, lastSlot = '', outcome, cause = '', manual } of items)
         this.log.push(
           `history of ${name}: ${slot} ${lastSlot} ${manual ? 'manual ' : ''}${outcome} ${cause}`,

@@ -145,18 +145,21 @@ export function slotsWithoutRun(ledger: Ledger, name: string, upTo: number): num
 
 /**
  * 6. Take each time that was a slot when it passed, and still was at the next tick. Once ticks have resumed, it has had
- * a run, or the history has it as `skipped` or `missed`, with a cause.
+ * a run, or the history has it as `skipped` or `missed`, with a cause. The history need not explain a slot from before the
+ * first complete tick, but must not invent a run for it.
  */
 export function breachesOfHistory(
   name: string,
   slots: readonly number[],
   items: readonly HistoryItem[],
+  firstTick: number,
 ): string[] {
   return slots.map(utcText).flatMap((slot) => {
     const covering = items.filter(
       (one) => !one.manual && one.slot <= slot && slot <= (one.lastSlot ?? one.slot),
     );
     if (covering.some(({ outcome, cause }) => ['skipped', 'missed'].includes(outcome) && cause)) return [];
+    if (slot < utcText(firstTick) && covering.every(({ outcome }) => outcome === 'unknown')) return [];
     return `invariant 6, a slot has no run and no reason (${covering[0]?.outcome ?? 'no record'}): ${name} ${slot}`;
   });
 }
