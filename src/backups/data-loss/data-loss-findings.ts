@@ -162,13 +162,21 @@ function isReported(
   );
 }
 
+/** An import that follows an open loss lacks the data, so the advice to restore it would contradict that of the loss. */
+function isImportWithoutData({ kind, last }: DataLoss, others: readonly DataLoss[]): boolean {
+  const isEarlierLoss = (one: DataLoss): boolean =>
+    one.kind !== 'rebuild' && one.isOpen && one.isSevere && one.last.takenAt < last.takenAt;
+  return kind === 'rebuild' && others.some(isEarlierLoss);
+}
+
 /** Returns one report for each Backup that needs the user's decision, newest first. */
 export function lossReports(judgement: Judgement): readonly LossReport[] {
-  const reported = judgement.losses.filter((loss) => isReported(loss, judgement));
+  const all = judgement.losses.filter((loss) => isReported(loss, judgement));
+  const reported = all.filter((loss) => !isImportWithoutData(loss, all));
   const byBackup = Map.groupBy(reported, ({ last }) => last);
-  const reports = Array.from(byBackup, ([last, all]): LossReport => {
-    const open = all.filter(({ isOpen }) => isOpen);
-    const losses = open.length > 0 ? open : all;
+  const reports = Array.from(byBackup, ([last, own]): LossReport => {
+    const open = own.filter(({ isOpen }) => isOpen);
+    const losses = open.length > 0 ? open : own;
     const main = losses[0] as DataLoss;
     const finding: Finding = {
       code: CODES[main.kind],

@@ -101,7 +101,8 @@ function compacted(points: readonly LowPoint[]): readonly LowPoint[] {
 
 /**
  * Returns the low points that the next Backup stores. Those from before a restore are dropped, because the empty Backups
- * of a repaired loss would hide the next loss. The first Backup after a restore may have as little as the restored one.
+ * of a repaired loss would hide the next loss. The first Backup after the restore must drop them, because a rebuilt
+ * cluster knows no restores. It inherits those of the restored Backup instead.
  * @param restores the successful ones
  * @param backups those that may have been restored
  */
@@ -112,18 +113,19 @@ export function floorsAfter(
 ): readonly string[] {
   const covers = ({ database }: PastRestore, point: LowPoint): boolean =>
     database === undefined || database === point.database;
-  const isOutdated = (point: LowPoint): boolean =>
-    lacksDatabase(point.database, previous.contents) ||
-    restores.some(
-      (one) => covers(one, point) && point.at < one.startedAt && one.startedAt <= previous.takenAt,
-    );
+  const isOutdated = (point: LowPoint, at: number): boolean =>
+    restores.some((one) => covers(one, point) && at < one.startedAt);
   const restored = restores
     .filter(({ startedAt }) => startedAt > previous.takenAt)
     .flatMap((restore) => {
       const source = backups.find(({ key }) => key.name === restore.backup);
-      return source ? lowPointsUpTo(source).filter((point) => covers(restore, point)) : [];
+      const points = source ? lowPointsUpTo(source) : [];
+      return points.filter((point) => covers(restore, point) && !isOutdated(point, restore.startedAt));
     });
-  const points = [...lowPointsUpTo(previous).filter((point) => !isOutdated(point)), ...restored];
+  const inherited = lowPointsUpTo(previous).filter(
+    (point) => !lacksDatabase(point.database, previous.contents) && !isOutdated(point, point.at),
+  );
+  const points = [...inherited, ...restored];
   return [...Map.groupBy(points, ({ database }) => database).values()]
     .flatMap(compacted)
     .map(({ at, database, tally }) => `${formatInstant(at)} ${tallyText(database, tally)}`);

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { lossEvidence } from '#backups/plan/loss-evidence.ts';
 import { chooseBackup } from '#backups/restore/restore-choice.ts';
+import { survivalOf } from '#backups/restore/survival.ts';
 import { ROW_COUNTS, withRows } from '#test/backups/support/row-counts.ts';
 import { Series } from '#test/backups/support/series.ts';
 
@@ -87,6 +88,17 @@ describe('an emptied database', () => {
   test('is caught again two nights after its restore', () => {
     const series = nights(nights(emptied().restore(1), 1, FULL), 1, EMPTY);
     expect(alertOf(series)).toContain(`after Backup ${series.backups.at(-2).metadata.name}`);
+  });
+
+  test('is caught again after a rebuild, which knows nothing of its restore', () => {
+    const series = nights(emptied().restore(1), 1, FULL).rebuild();
+    const last = series.backups.at(-1).metadata;
+    for (const { metadata } of series.backups) delete metadata.annotations['minutehand.dev/restored-at'];
+    series.nights(1, EMPTY);
+    const [empty, full] = series.judge().verdicts.map(({ backup }) => backup);
+    expect(survivalOf(full, empty).verdict).toBe('lost');
+    expect(alertOf(series.rebuild())).toContain(`restore backup/${last.name}`);
+    expect(JSON.stringify(lossEvidence(series.judge()))).not.toContain('is not restored');
   });
 
   test('keeps its last full Backup if it fills again by itself', () => {
