@@ -1558,6 +1558,7 @@ spec:
           while IFS= read -r name; do
             grep -qxFe "$name" selected || record excluded "database $name"
           done <visible
+          if ! grep -qixFf selected visible && sees_all; then mark_no_database; fi
         fi
         mapfile -t databases <selected
         [ ${#databases[@]} != 0 ] || fail "The server has no database that the user $DB_USER can see"

@@ -13,6 +13,7 @@ import {
   planUndo,
   type Restore,
   startRestore,
+  stopIfDoubted,
   takeUndoBackup,
 } from './restore/steps.ts';
 import { announceNotices } from './wait.ts';
@@ -88,7 +89,8 @@ async function withDefaultUndo(
   reviewer: Reviewer | undefined,
 ): Promise<{ prepared: readonly Restore[]; offerBackup?: Reviewer['offerBackup'] }> {
   const requests = restores.flatMap(({ request }) => request ?? []);
-  if (!(backupFirst ?? (await backsUpByDefault(session, requests)))) return { prepared: restores };
+  if (!(backupFirst ?? (await backsUpByDefault(session, requests))))
+    return { prepared: restores.map((one) => stopIfDoubted(session, one)) };
   const offerBackup = backupFirst || dryRun ? undefined : reviewer?.offerBackup;
   return offerBackup ? { prepared: restores, offerBackup } : { prepared: await planUndos(session, restores) };
 }
@@ -152,7 +154,8 @@ export async function restoreMany(
       return result('failed', prepared);
     }
     if (offerBackup) announceNotices(session);
-    const approved = (await offerBackup?.()) ? await planUndos(session, prepared) : prepared;
+    const answered = (await offerBackup?.()) ? await planUndos(session, prepared) : prepared;
+    const approved = answered.map((one) => stopIfDoubted(session, one));
     warnIfUnchecked(session, approved);
     const count = countPlanned(approved);
     if (reviewer && count > 0 && !dryRun) {

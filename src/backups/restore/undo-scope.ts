@@ -50,6 +50,21 @@ function writtenDatabases(
   return isOneToOne && !databases && !excludeDatabases ? held : (selected ?? stored);
 }
 
+/**
+ * The databases that the restore writes to, and that a backup with this parameter `databases` does not look for. They
+ * may exist although that backup has found no database.
+ */
+export function unselectedDatabases(
+  source: RestorePoint,
+  selection: string | undefined,
+  { database, into }: Parameters,
+): readonly string[] {
+  const names = selection?.split(',').map((name) => name.trim());
+  if (!selection || !names || names.includes('*')) return [];
+  const one = into || (database === '*' ? undefined : database);
+  return (one ? [one] : (source.contents?.databases ?? [])).filter((name) => !names.includes(name));
+}
+
 /** A shortened list of exclusions may lack the name of a database that exists. */
 function mayLeaveOut({ contents = {}, object }: RestorePoint, name: string): boolean {
   if (contents.excluded?.includes(`database ${name}`)) return true;

@@ -158,6 +158,19 @@ test.concurrent('a server without databases is restored without an undo Backup, 
 });
 
 test.concurrent.each([
+  ["orders, o'wiki", 0, ['nightly-1-manual']],
+  ['billing', 1, []],
+])(
+  'if the server lacks the databases %s of the Plan, restore exits with %i',
+  async (databases, code, restored) => {
+    const site = Object.assign(await withBackup(), { dump: { exitCode: 66 } });
+    site.annotate(site.first('Plan'), { 'parameter.databases': databases });
+    const result = await site.command(FIRST);
+    expect([result.code, site.restoredBackups()], result.stderr).toEqual([code, restored]);
+  },
+);
+
+test.concurrent.each([
   ['an interruption', '', true],
   ['a timeout', ' --wait 1s', false],
 ])('%s during the backup restores nothing', async (_title, flags, stops) => {

@@ -140,6 +140,7 @@ async function define() {
     const old = await startCluster('backups/moving', databases.secrets, plans);
     await old.apply(UNHARMED);
     await databases.fill('morning', 5);
+    await databases.inSurvivors("INSERT INTO entries VALUES ('first')");
     const morning = await data();
     await old.night(1);
 
@@ -154,7 +155,7 @@ async function define() {
     await target.complete(IMPORT);
     const rehearsal = await target.complete(`${RESTORE} --yes`, 3);
     expect(rehearsal.stdout).toMatch(/^In the cluster https:\S+ \(context \S+\):/);
-    expect(rehearsal.stderr).toContain('Plan shop/visits: Minutehand cannot tell whether');
+    expect(rehearsal.stderr).toContain('Plan shop/visits: the application has probably survived');
     expect(await data()).toEqual(morning);
 
     await databases.fill('evening', 7);
@@ -172,7 +173,7 @@ async function define() {
       await target.complete(`${command} --yes`);
     expect(await data()).toEqual(evening);
     expect(await databases.inSurvivors('TABLE entries')).toEqual(grown);
-    const { restores } = await target.json(`${RESTORE} --yes`);
+    const { restores } = await target.json(`${RESTORE} --yes --without-undo`);
     expect(restores.filter(({ state }) => state !== 'skipped')).toMatchObject([{ plan: 'visits' }]);
     await target.complete('import backups --own');
   }, 1_800_000);

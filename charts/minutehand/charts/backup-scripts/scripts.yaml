@@ -1135,6 +1135,7 @@ mysql/databases.sh: |
       while IFS= read -r name; do
         grep -qxFe "$name" selected || record excluded "database $name"
       done <visible
+      if ! grep -qixFf selected visible && sees_all; then mark_no_database; fi
     fi
     mapfile -t databases <selected
     [ ${#databases[@]} != 0 ] || fail "The server has no database that the user $DB_USER can see"
@@ -4729,6 +4730,8 @@ postgres/selection.sh: |
     if [ "$found" = f ]; then mark_no_database; fi
   }
 
+  lacks_all_named() { [[ $DATABASES != *\** ]] && ! grep -qv '^excluded ' <(tr '\0' '\n' <"$tmp/found"); }
+
   fail_for_login_database() {
     if grep -aq 'database .* does not exist' "$tmp/errors"; then mark_if_server_is_empty; fi
     fail "$(cause)"
@@ -4766,7 +4769,7 @@ postgres/selection.sh: |
     forget_errors
     missing=$(tr -d '\0' <"$tmp/missing")
     if [ -n "$missing" ]; then
-      mark_if_server_is_empty
+      if lacks_all_named; then mark_no_database; else mark_if_server_is_empty; fi
       fail "The server has no database $missing. Correct $ANNOTATION.databases."
     fi
     while IFS= read -rd '' -u4 entry; do

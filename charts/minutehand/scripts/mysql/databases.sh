@@ -24,6 +24,8 @@ select_databases() {
     while IFS= read -r name; do
       grep -qxFe "$name" selected || record excluded "database $name"
     done <visible
+    # Another Plan's databases may exist, as after its restore. The server may ignore the case of names.
+    if ! grep -qixFf selected visible && sees_all; then mark_no_database; fi
   fi
   mapfile -t databases <selected
   [ ${#databases[@]} != 0 ] || fail "The server has no database that the user $DB_USER can see"

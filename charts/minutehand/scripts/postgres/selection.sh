@@ -57,6 +57,9 @@ mark_if_server_is_empty() {
   if [ "$found" = f ]; then mark_no_database; fi
 }
 
+# Another Plan's databases may exist, as after its restore.
+lacks_all_named() { [[ $DATABASES != *\** ]] && ! grep -qv '^excluded ' <(tr '\0' '\n' <"$tmp/found"); }
+
 fail_for_login_database() {
   if grep -aq 'database .* does not exist' "$tmp/errors"; then mark_if_server_is_empty; fi
   fail "$(cause)"
@@ -97,7 +100,7 @@ select_databases() {
   forget_errors
   missing=$(tr -d '\0' <"$tmp/missing")
   if [ -n "$missing" ]; then
-    mark_if_server_is_empty
+    if lacks_all_named; then mark_no_database; else mark_if_server_is_empty; fi
     fail "The server has no database $missing. Correct $ANNOTATION.databases."
   fi
   while IFS= read -rd '' -u4 entry; do

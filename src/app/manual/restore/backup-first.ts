@@ -6,7 +6,12 @@ import { awaitObjects } from '#app/manual/wait.ts';
 import { notice, rejected } from '#app/result.ts';
 import { CHOSEN_BACKUP_ANNOTATION } from '#backups/api/annotations.ts';
 import { orderPhase } from '#backups/api/order-phase.ts';
-import { type Parameters, parameterAnnotations, recordedParameters } from '#backups/api/parameters.ts';
+import {
+  annotatedParameters,
+  type Parameters,
+  parameterAnnotations,
+  recordedParameters,
+} from '#backups/api/parameters.ts';
 import { isOfSameApplication } from '#backups/api/plan-backups.ts';
 import { isQueueReason, NO_DATABASE, readyReasonOf } from '#backups/api/ready-reasons.ts';
 import { applicationIn } from '#backups/api/reference.ts';
@@ -14,7 +19,7 @@ import { BACKUP, BACKUP_JOB, PLAN } from '#backups/api/resources.ts';
 import { isOpenOrder } from '#backups/restore/open-restores.ts';
 import { type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
 import { undoName } from '#backups/restore/undo-backup.ts';
-import { locationParameters, undoScope } from '#backups/restore/undo-scope.ts';
+import { locationParameters, undoScope, unselectedDatabases } from '#backups/restore/undo-scope.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { compareText, keyOf } from '#core/object/key.ts';
@@ -188,6 +193,20 @@ function describeUndo(
   return { state: 'taken', backup: name, restores, lacking };
 }
 
+function assertNothingIsOverlooked(
+  { backup }: RestoreRequest,
+  plan: KubeObject,
+  parameters: Parameters,
+): void {
+  const { name } = plan.metadata;
+  const selection = annotatedParameters(plan)['databases'] ?? recordedParameters(backup.object)['databases'];
+  const unselected = unselectedDatabases(backup, selection, parameters);
+  if (unselected.length > 0)
+    throw rejected(
+      `Plan ${name} leaves out ${listed(unselected)}, which the restore would overwrite if the server has it`,
+    );
+}
+
 /** Takes the undo Backup, and throws if the restore could not be undone with it. */
 export async function backUpTarget(
   session: Session,
@@ -206,6 +225,7 @@ export async function backUpTarget(
   const isEmpty = readyReasonOf(job) === NO_DATABASE;
   // Its failed Job would otherwise stay for days, and raise the cluster's own alerts.
   if (isEmpty) await store.delete(BACKUP_JOB, keyOf(job), preconditionOf(job));
+  if (isEmpty) assertNothingIsOverlooked(request, plan, parameters);
   const backup = isEmpty ? undefined : await backupOf(session, job);
   if (!options.despiteRunning) await awaitOtherBackups(session, request, options);
   if (backup === undefined) return { undo: { state: 'not-needed' } };

@@ -91,10 +91,12 @@ function whyNotLost(plan: KubeObject, input: Omit<DriverInput, 'observed'>): Ski
   return runningRestore(plan, input);
 }
 
-/** Without either field, the restore goes on. */
+/** Without `skip` or `doubt`, the restore goes on. */
 interface LostDecision {
   readonly skip?: Skip | undefined;
   readonly doubt?: Doubt | undefined;
+  /** From the undo Backup of an earlier command. It counts only if no new one is taken. */
+  readonly earlierDoubt?: Doubt | undefined;
 }
 
 /** The input must have all Backups and RestoreJobs of the Plan's namespace. */
@@ -116,7 +118,7 @@ export function decideLost(
     if (backup === undefined) return { doubt: ownBackupDoubt(candidates) };
     // A named Backup is checked only against a new undo Backup.
     if (isNamed) return {};
-    return { doubt: survivalDoubt(backup, latestUndoBackup(plan, input)) };
+    return { earlierDoubt: survivalDoubt(backup, latestUndoBackup(plan, input)) };
   }
   const imported = importedSinceRestore(plan, input, filter);
   const [newest] = imported;

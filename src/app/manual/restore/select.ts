@@ -52,6 +52,7 @@ export interface Selected extends RestoreChoice {
   readonly problem?: string;
   readonly skip?: Skip;
   readonly doubt?: Doubt;
+  readonly earlierDoubt?: Doubt | undefined;
   /** The user has named the Backup. */
   readonly isNamed?: boolean;
   /** `lost` has selected the application, so it is restored only if its undo Backup shows a loss. */
@@ -176,12 +177,12 @@ function withLoss(
     : `Backup ${backup?.key.name} has no Plan; restore it without \`lost\``;
   if (problem !== undefined && scope === 'lost') return { ...selected, problem };
   if (problem !== undefined || plan === undefined) return selected;
-  const { skip, doubt } = scope === 'lost' ? decideLost(plan, selected, input, filter) : {};
+  const { skip, doubt, earlierDoubt } = scope === 'lost' ? decideLost(plan, selected, input, filter) : {};
   if (doubt) return { namespace, plan: name, ...NO_CHOICE, doubt };
   if (skip) return { namespace, plan: name, ...NO_CHOICE, skip };
   if (selected.problem !== undefined) return selected;
   const isPresumedLost = scope === 'lost';
-  return { ...selected, isPresumedLost, showsLoss: unresolvedLosses(plan, input).length > 0 };
+  return { ...selected, isPresumedLost, earlierDoubt, showsLoss: unresolvedLosses(plan, input).length > 0 };
 }
 
 function applicationId(object: KubeObject): string {

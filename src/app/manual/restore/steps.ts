@@ -26,6 +26,7 @@ export interface Restore {
   readonly undoPlan?: KubeObject;
   /** The restore stops unless the undo Backup shows a loss. */
   readonly isPresumedLost?: boolean | undefined;
+  readonly earlierDoubt?: Doubt | undefined;
   /** The RestoreJob of an earlier command. */
   readonly running?: KubeObject | undefined;
 }
@@ -81,6 +82,7 @@ export async function checkSelection(
     return {
       request,
       isPresumedLost,
+      earlierDoubt: selected.earlierDoubt,
       row: { ...row, target: request.target, overwrites: request.overwrites },
     };
   });
@@ -92,6 +94,18 @@ export async function planUndo(session: Session, restore: Restore): Promise<Rest
   const undoPlan = await findTargetPlan(session, request);
   if (typeof undoPlan === 'string') return ended(session, { ...row, undo: { state: 'failed' } }, undoPlan);
   return { ...restore, undoPlan, row: { ...row, undo: { state: 'planned', plan: undoPlan.metadata.name } } };
+}
+
+/** Without a new undo Backup, that of an earlier command is the latest view of the application. */
+export function stopIfDoubted(session: Session, restore: Restore): Restore {
+  const { row, earlierDoubt, undoPlan } = restore;
+  if (earlierDoubt === undefined || undoPlan !== undefined) return restore;
+  const { state, namespace, plan } = row;
+  return stopped(
+    session,
+    { state, namespace, plan, backup: null, candidates: [], passedOver: [] },
+    earlierDoubt,
+  );
 }
 
 async function checkAgain(session: Session, restore: Restore, options: RestoreOptions): Promise<Restore> {
