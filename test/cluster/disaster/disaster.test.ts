@@ -168,6 +168,8 @@ async function define() {
     target.wait(10);
     await target.complete(IMPORT);
     const move = await target.complete(`${RESTORE} --yes`, 1);
+    const undoIn = ({ stderr }) => /its undo Backup (visits-\S+)/.exec(stderr)[1];
+    expect(undoIn(move)).not.toBe(undoIn(rehearsal));
     expect(await data()).toEqual(morning);
     for (const [command] of move.stdout.matchAll(/restore backup\/\S+-manual .*(?= --kubeconfig)/g))
       await target.complete(`${command} --yes`);
