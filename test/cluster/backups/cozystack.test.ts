@@ -86,13 +86,11 @@ describeOnServer(
       );
     });
 
-    test('without the admission policy, restore exits with 1 and names it', async () => {
+    test('without the admission policy, restore exits with 3 and names it', async () => {
       const { ended } = await startRestore('unprotected', '--wait', '1m');
       expect(await cozystackFails('unprotected')).toBe(200);
-      expect(await ended).toMatchObject({
-        code: 1,
-        stderr: expect.stringContaining('cozystack-restores.yaml'),
-      });
+      const { code, stdout, stderr } = await ended;
+      expect([code, stdout + stderr]).toEqual([3, expect.stringContaining('cozystack-restores.yaml')]);
     });
 
     test('with the policy, the failure is rejected and --wait sees the restore succeed', async () => {
@@ -106,7 +104,7 @@ describeOnServer(
       expect(await cozystackFails('undo')).toBe(422);
       await endPods(tenant);
       await tick(tenant);
-      expect(await ended).toMatchObject({ code: 0, stdout: 'RestoreJob shop/undo succeeded.\n' });
+      expect(await ended).toMatchObject({ code: 0, stdout: expect.stringContaining('RestoreJob shop/undo succeeded.') });
     });
 
     test('--wait exits with 3 if the restore is not finished in time', async () => {

@@ -111,7 +111,10 @@ describeOnServer('the traffic of reads', () => {
           const large = run.requests
             .filter(({ bytes }) => bytes > 10_000)
             .map(({ path, bytes }) => `${bytes} ${path}`);
-          expect(run.downloaded, [`minute ${minute}`, ...large].join('\n')).toBeLessThan(600_000);
+          // The strategies hold the scripts, whose size does not depend on the cluster.
+          expect(listsOf(run, 'jobbackupstrategies').length).toBeLessThanOrEqual(1);
+          const rest = run.downloaded - bytesOf(run, 'jobbackupstrategies');
+          expect(rest, [`minute ${minute}`, ...large].join('\n')).toBeLessThan(270_000);
         }
       });
 
