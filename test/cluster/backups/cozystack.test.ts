@@ -104,7 +104,10 @@ describeOnServer(
       expect(await cozystackFails('undo')).toBe(422);
       await endPods(tenant);
       await tick(tenant);
-      expect(await ended).toMatchObject({ code: 0, stdout: expect.stringContaining('RestoreJob shop/undo succeeded.') });
+      expect(await ended).toMatchObject({
+        code: 0,
+        stdout: expect.stringContaining('RestoreJob shop/undo succeeded.'),
+      });
     });
 
     test('--wait exits with 3 if the restore is not finished in time', async () => {
