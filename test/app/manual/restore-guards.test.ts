@@ -192,13 +192,13 @@ test.each([
     withFinal(lost().restore(0)).patchNewest('spec', { takenAt: '2027-02-01T00:00:00Z' }),
   ],
 ])('with %s, restore --lost %s', (_title, expected, series) => {
-  const { skip, doubt } = decideLost(
+  const { skip, doubt, earlierDoubt } = decideLost(
     series.plan,
     { backup: restorePointOf(series.backups[0]) },
     series.input,
     {},
   );
-  expect({ skips: skip !== undefined, asks: doubt !== undefined }).toEqual({
+  expect({ skips: skip !== undefined, asks: (doubt ?? earlierDoubt) !== undefined }).toEqual({
     skips: expected === 'skips',
     asks: expected === 'asks',
   });
@@ -237,7 +237,8 @@ test.each([
 ])('restore --lost goes on with %s only if the user names it', (_title, index, series) => {
   const decision = (isNamed) =>
     decideLost(series.plan, { backup: restorePointOf(series.backups[index]), isNamed }, series.input, {});
-  expect([decision(true), decision(false)]).toEqual([{}, { doubt: expect.anything() }]);
+  const { doubt, earlierDoubt } = decision(false);
+  expect([decision(true), doubt ?? earlierDoubt]).toEqual([{}, expect.anything()]);
 });
 
 test.each([

@@ -17,7 +17,7 @@ function data(size: number | null, identity: string, loaded?: number, compressio
 const rebuilt = () => new Series().nights(1, data(900 * KIB, 'old', 20 * MIB)).rebuild();
 
 function doubtOf({ plan, backups, input }) {
-  return decideLost(plan, { backup: restorePointOf(backups[0]) }, input, {}).doubt?.message;
+  return decideLost(plan, { backup: restorePointOf(backups[0]) }, input, {}).earlierDoubt?.message;
 }
 
 const verdictIn = (message) => message?.match(/survived|shrunk|cannot tell/g).join() ?? 'lost';

@@ -153,13 +153,15 @@ test.each([
 test.each([
   ['clean', 0],
   ['safe', 1],
-])('with the setting dst: %s, a CronJob starts %i runs for a skipped 02:30', (dst, count) => {
+])('with the setting dst: %s, a managed CronJob starts %i runs for a skipped 02:30', (dst, count) => {
   const objects = memberObjects(
-    [{ name: 'a', cron: '30 2 * * *', spec: { timeZone: 'Europe/Berlin' } }],
+    [{ name: 'a', cron: '30 2 * * *', native: true, spec: { timeZone: 'Europe/Berlin' } }],
     'shop',
     '2027-03-28',
   );
-  expect(decided(objects, at('2027-03-28T01:00:00Z'), { dst }).changeSet.counts.creates).toBe(count);
+  expect(
+    decided(objects, at('2027-03-28T01:00:00Z'), { dst, cronJob: 'manage' }).changeSet.counts.creates,
+  ).toBe(count);
 });
 
 test.each([
