@@ -216,16 +216,17 @@ describeWith(['initdb'], 'PostgreSQL through an existing Secret', async () => {
     expect(await (await site(parameters)).backUp()).toMatchObject(fails(message));
   });
 
-  test('a backup that finds no database exits with 66 only if the whole server is empty', async () => {
+  test('a backup exits with 66 only if the server is empty, or lacks all databases that the Plan names', async () => {
     const sites = [
       await site({ excludeDatabases: [...NAMES, 'postgres'].join() }),
       await site({ databases: 'gone' }),
+      await site({ databases: 'gone,shop' }),
       await site({}, { db: { ...bitnami().db, dbname: 'gone' } }),
     ];
     const codes = () => Promise.all(sites.map(async (pods) => (await pods.backUp()).exitCode));
-    expect(await codes()).toEqual([1, 1, 1]);
+    expect(await codes()).toEqual([1, 66, 1, 1]);
     for (const name of NAMES) await server.sql(`DROP DATABASE "${name.replaceAll('"', '""')}"`);
-    expect(await codes()).toEqual([66, 66, 66]);
+    expect(await codes()).toEqual([66, 66, 66, 66]);
   });
 
   test('a database name that is a connection string is rejected as the target', async () => {
