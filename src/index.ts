@@ -1,46 +1,52 @@
-import { check, checkMethods } from '#app/arguments/check.ts';
-import * as schemas from '#app/arguments/schemas.ts';
-import { type DeleteOptions, deleteBackups } from '#app/backup-files/delete.ts';
-import type { DeleteSubjects } from '#app/backup-files/delete-selection.ts';
-import { type DownloadOptions, downloadBackup } from '#app/backup-files/download.ts';
-import { capture } from '#app/capture/capture.ts';
-import { coverage } from '#app/coverage/coverage.ts';
-import { diff } from '#app/diff/diff.ts';
-import type { DiffOptions } from '#app/diff/request.ts';
-import type { SideSource } from '#app/diff/side.ts';
-import { EXIT, EXIT_BY_ERROR, EXIT_BY_STATUS } from '#app/exit-code.ts';
-import { importBackups } from '#app/import/import-backups.ts';
-import type { ImportOptions } from '#app/import/import-options.ts';
-import type { ManifestSource, RepositorySource } from '#app/load/manifest-source.ts';
-import type { Call, ClusterStoreRef, DirectoryStoreRef, StoreRef } from '#app/load/session.ts';
-import type { LogLine } from '#app/logs/log-printer.ts';
-import { type LogsOptions, showLogs } from '#app/logs/logs.ts';
-import { type AdoptOptions, adopt, adoptMany } from '#app/manual/adopt.ts';
-import { type BackfillOptions, backfill } from '#app/manual/backfill.ts';
-import { type MuteOptions, mute } from '#app/manual/mute.ts';
-import type { RestoreOptions } from '#app/manual/restore/request.ts';
-import type { RestoreSubjects } from '#app/manual/restore/select.ts';
-import { restore } from '#app/manual/restore.ts';
-import { type RestoreManyOptions, restoreMany } from '#app/manual/restore-many.ts';
-import { type RunOptions, runSchedule, type SingleRunOptions } from '#app/manual/run.ts';
+import { type PlanOptions, plan } from '#app/tick/plan.ts';
+import type { TickResult } from '#app/tick/tick-result.ts';
+import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { type DeleteOptions, deleteBackups } from './app/backups/files/delete.ts';
+import type { DeleteSubjects } from './app/backups/files/delete-selection.ts';
+import { type DownloadOptions, downloadBackup } from './app/backups/files/download.ts';
+import { importBackups } from './app/backups/import/import-backups.ts';
+import type { ImportOptions } from './app/backups/import/import-options.ts';
+import { type BackupsOptions, listBackups } from './app/backups/list-backups.ts';
+import type { RestoreOptions } from './app/backups/restore/request.ts';
+import { restore } from './app/backups/restore/restore.ts';
+import { type RestoreManyOptions, restoreMany } from './app/backups/restore/restore-many.ts';
+import type { RestoreSubjects } from './app/backups/restore/select.ts';
+import { type VerifyOptions, verifyBackup } from './app/backups/verify.ts';
+import { explainObject } from './app/explain/explain.ts';
+import { type NextOptions, next } from './app/explain/next.ts';
+import { type SimulateOptions, simulateStore } from './app/explain/simulate.ts';
+import { type TimelineOptions, timeline } from './app/explain/timeline.ts';
+import type { LogLine } from './app/health/logs/log-printer.ts';
+import { type LogsOptions, showLogs } from './app/health/logs/logs.ts';
+import { type SummaryOptions, sendSummary } from './app/health/notify/send-summary.ts';
+import { type TestNotificationOptions, testNotifications } from './app/health/notify/send-test.ts';
+import { recordTick, type Sink, type SinkPorts, sendToSinks } from './app/health/sinks/sink.ts';
+import { listHandovers } from './app/health/status/handovers.ts';
+import { type StatusOptions, status } from './app/health/status/status.ts';
+import { capture } from './app/reconcile/capture/capture.ts';
+import { reconcileStore, type ReconcileOptions as TickOptions } from './app/reconcile/reconcile.ts';
+import { coverage } from './app/review/coverage/coverage.ts';
+import { diff } from './app/review/diff/diff.ts';
+import type { DiffOptions } from './app/review/diff/request.ts';
+import type { SideSource } from './app/review/diff/side.ts';
+import { type ValidateOptions, validate } from './app/review/validate/validate.ts';
+import { type AdoptOptions, adopt, adoptMany } from './app/schedules/adopt.ts';
+import { type BackfillOptions, backfill } from './app/schedules/backfill.ts';
+import { type MuteOptions, mute } from './app/schedules/mute.ts';
+import { type RunOptions, runSchedule, type SingleRunOptions } from './app/schedules/run.ts';
 import type {
   ManyOptions as SuspendManyOptions,
   Subjects as SuspendSubjects,
-} from '#app/manual/select-schedules.ts';
-import { setSuspended } from '#app/manual/set-suspended.ts';
-import { setSuspendedMany } from '#app/manual/set-suspended-many.ts';
-import { type VerifyOptions, verifyBackup } from '#app/manual/verify.ts';
-import { type SummaryOptions, sendSummary } from '#app/notify/send-summary.ts';
-import { type TestNotificationOptions, testNotifications } from '#app/notify/send-test.ts';
-import type { CommonOptions, WriteOptions } from '#app/options.ts';
-import type { ClusterOptions, Ports } from '#app/ports.ts';
-import { type BackupsOptions, listBackups } from '#app/query/backups.ts';
-import { explainObject } from '#app/query/explain.ts';
-import { listHandovers } from '#app/query/handovers.ts';
-import { type NextOptions, next } from '#app/query/next.ts';
-import { type SimulateOptions, simulateStore } from '#app/query/simulate.ts';
-import { type StatusOptions, status } from '#app/query/status.ts';
-import { type TimelineOptions, timeline } from '#app/query/timeline.ts';
+} from './app/schedules/select-schedules.ts';
+import { setSuspended } from './app/schedules/set-suspended.ts';
+import { setSuspendedMany } from './app/schedules/set-suspended-many.ts';
+import { check, checkMethods } from './app/session/arguments/check.ts';
+import * as schemas from './app/session/arguments/schemas.ts';
+import { EXIT, EXIT_BY_ERROR, EXIT_BY_STATUS } from './app/session/exit-code.ts';
+import type { ManifestSource, RepositorySource } from './app/session/load/manifest-source.ts';
+import type { Call, ClusterStoreRef, DirectoryStoreRef, StoreRef } from './app/session/load/session.ts';
+import type { CommonOptions, WriteOptions } from './app/session/options.ts';
+import type { ClusterOptions, Ports } from './app/session/ports.ts';
 import {
   invalidOptions,
   MinutehandError,
@@ -48,21 +54,10 @@ import {
   notice,
   type ResultStatus,
   type UseCaseResult,
-} from '#app/result.ts';
-import { recordTick, type Sink, type SinkPorts, sendToSinks } from '#app/sinks/sink.ts';
-import { type PlanOptions, plan } from '#app/tick/plan.ts';
-import { reconcileStore, type ReconcileOptions as TickOptions } from '#app/tick/reconcile.ts';
-import type { TickResult } from '#app/tick/tick-result.ts';
-import { type ValidateOptions, validate } from '#app/validate/validate.ts';
-import type { Diagnostic } from '#core/model/diagnostic.ts';
+} from './app/session/result.ts';
 import { nodePorts } from './node-ports.ts';
 import { nodeProblem } from './node-version.ts';
 
-export type { LeaseName } from '#app/config/parsers.ts';
-export type { StatusSource } from '#app/diff/request.ts';
-export { type ErrorCode, MinutehandError, type Notice, type ResultStatus } from '#app/result.ts';
-export { otlpSink, pingSink, pushgatewaySink } from '#app/sinks/http-sinks.ts';
-export type { Sink } from '#app/sinks/sink.ts';
 export type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 export type { Driver } from '#core/kind/driver.ts';
 export type { ScheduleKind } from '#core/kind/kind.ts';
@@ -72,6 +67,11 @@ export type { PartRule } from '#explain/simulation/orders/pod-results.ts';
 export type { Guard, GuardName, GuardPreset } from '#review/diff/diff.ts';
 export type { Acknowledgement } from '#review/diff/guards/acknowledgement.ts';
 export type { KubeConfigLike } from '#store/port.ts';
+export { otlpSink, pingSink, pushgatewaySink } from './app/health/sinks/http-sinks.ts';
+export type { Sink } from './app/health/sinks/sink.ts';
+export type { StatusSource } from './app/review/diff/request.ts';
+export type { LeaseName } from './app/session/config/parsers.ts';
+export { type ErrorCode, MinutehandError, type Notice, type ResultStatus } from './app/session/result.ts';
 export type {
   BackfillOptions,
   BackupsOptions,

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { EXIT } from '#app/exit-code.ts';
+import { EXIT } from './app/session/exit-code.ts';
 import { nodeProblem } from './node-version.ts';
 
 /** Defined by the build. */

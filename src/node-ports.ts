@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Ports } from '#app/ports.ts';
-import type { SinkPorts } from '#app/sinks/sink.ts';
 import { renderJson } from '#backups/driver/templates/render-template.ts';
 import { readBytes } from '#source/files/read-bytes.ts';
+import type { SinkPorts } from './app/health/sinks/sink.ts';
+import type { Ports } from './app/session/ports.ts';
 import { DRIVERS } from './drivers.ts';
 import { KINDS } from './kinds.ts';
 import { FORECAST_RECORDS } from './schedules/forecast-only/index.ts';

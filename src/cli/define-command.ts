@@ -4,7 +4,7 @@ import {
   type CommandContext,
   type TypedPositionalParameters,
 } from '@stricli/core';
-import type { ExitCode } from '#app/exit-code.ts';
+import type { ExitCode } from '#app/session/exit-code.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { type GivenTime, resolveTimes } from './args/times.ts';
 import type { Io } from './io.ts';

@@ -1,5 +1,5 @@
-import type { Ports } from '#app/ports.ts';
-import type { SinkPorts } from '#app/sinks/sink.ts';
+import type { SinkPorts } from '#app/health/sinks/sink.ts';
+import type { Ports } from '#app/session/ports.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 
 export interface Output {

@@ -6,7 +6,7 @@ import {
   ExitCode as StricliCode,
   type StricliProcess,
 } from '@stricli/core';
-import { EXIT, type ExitCode } from '#app/exit-code.ts';
+import { EXIT, type ExitCode } from '#app/session/exit-code.ts';
 import { commandFirst, expandFlags, type FlagSyntax, SWITCHES, withOwnSpelling } from './args/argv.ts';
 import { usageText } from './args/usage-text.ts';
 import { isCommand, loadCommands } from './commands.ts';

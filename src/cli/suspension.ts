@@ -1,10 +1,10 @@
 /** The arguments and the flow that `suspend` and `resume` share. `mute` has the same arguments. */
 
-import type { ExitCode } from '#app/exit-code.ts';
-import type { Subjects } from '#app/manual/select-schedules.ts';
-import { type SuspendResult, setSuspended } from '#app/manual/set-suspended.ts';
-import { setSuspendedMany } from '#app/manual/set-suspended-many.ts';
-import { invalidOptions } from '#app/result.ts';
+import type { Subjects } from '#app/schedules/select-schedules.ts';
+import { type SuspendResult, setSuspended } from '#app/schedules/set-suspended.ts';
+import { setSuspendedMany } from '#app/schedules/set-suspended-many.ts';
+import type { ExitCode } from '#app/session/exit-code.ts';
+import { invalidOptions } from '#app/session/result.ts';
 import { dryRunText } from '#render/manual/suspension-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 import { selectionFlags, switchFlag, writeFlags } from './args/flags.ts';

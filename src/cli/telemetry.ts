@@ -1,9 +1,9 @@
-import type { TelemetryOptions } from '#app/config/config.ts';
-import { urlProblem } from '#app/config/parsers.ts';
-import type { ExitCode } from '#app/exit-code.ts';
-import { isOtlpEnabled } from '#app/sinks/otlp-settings.ts';
-import { recordTick, sendToSinks, type TickObserver } from '#app/sinks/sink.ts';
-import { VERSION } from '#app/version.ts';
+import { isOtlpEnabled } from '#app/health/sinks/otlp-settings.ts';
+import { recordTick, sendToSinks, type TickObserver } from '#app/health/sinks/sink.ts';
+import type { TelemetryOptions } from '#app/session/config/config.ts';
+import { urlProblem } from '#app/session/config/parsers.ts';
+import type { ExitCode } from '#app/session/exit-code.ts';
+import { VERSION } from '#app/session/version.ts';
 import type { Diagnostic, Severity } from '#core/model/diagnostic.ts';
 import { changeLines } from '#health/render/log/change-lines.ts';
 import { diagnosticLine, messageLine } from '#health/render/log/diagnostic-line.ts';
@@ -38,7 +38,7 @@ export async function withTelemetry(
   const pingFail = usable(flags['ping-fail']) ?? configured.pingFail;
   const pushes = (pushgateway ?? ping ?? pingFail) !== undefined || isOtlpEnabled(io.env);
   if (flags['dry-run'] !== undefined || record.isSkipped || !pushes) return exitCode;
-  const { otlpSink, pingSink, pushgatewaySink } = await import('#app/sinks/http-sinks.ts');
+  const { otlpSink, pingSink, pushgatewaySink } = await import('#app/health/sinks/http-sinks.ts');
   const sinks = [
     pingSink(ping, pingFail),
     ...(pushgateway ? [pushgatewaySink(pushgateway)] : []),

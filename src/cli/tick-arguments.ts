@@ -1,7 +1,7 @@
 /** Reads the command line of an installed tick with the parser that the tick uses. */
 
-import type { TickArguments } from '#app/ports.ts';
-import { MinutehandError } from '#app/result.ts';
+import type { TickArguments } from '#app/session/ports.ts';
+import { MinutehandError } from '#app/session/result.ts';
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import { loadCommands } from './commands.ts';
 import type { FlagParameter } from './define-command.ts';

@@ -1,5 +1,5 @@
-import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/exit-code.ts';
-import type { ResultStatus } from '#app/result.ts';
+import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/session/exit-code.ts';
+import type { ResultStatus } from '#app/session/result.ts';
 import { type ChangeSet, hasChanges } from '#core/change/change-set.ts';
 import type { OrderState } from '#core/kind/driver.ts';
 import type { Diagnostic, DiagnosticCode } from '#core/model/diagnostic.ts';

@@ -2,11 +2,10 @@ import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { KubeConfig } from '@kubernetes/client-node/dist/config.js';
 import { describe, expect, test } from 'vitest';
+import * as library from '#index.ts';
 import { kubeconfigOf, pluginPrinting } from '#test/store/cluster/auth/kubeconfig-case.ts';
 import { INTERMEDIATE, startTlsServer } from '#test/store/cluster/auth/tls-server.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-// biome-ignore lint/style/noRestrictedImports: the package entry has no subpath import
-import * as library from '../../src/index.ts';
 
 const { clusterStore, createMinutehand, directoryStore, files } = library;
 const MANIFESTS = files(resolve('examples/etcd-defrag'));

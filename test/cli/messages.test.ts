@@ -2,7 +2,14 @@ import { expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import { DEFAULT_TEXT } from '#render/text/palette.ts';
 import { fitMessage } from '#render/text/wrap.ts';
-import { DAY, HOUR, MINUTE, nativeCronJob, START, simulatedCluster } from '#test/app/history/cluster.ts';
+import {
+  DAY,
+  HOUR,
+  MINUTE,
+  nativeCronJob,
+  START,
+  simulatedCluster,
+} from '#test/app/reconcile/history/cluster.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 
 const hourly = (spec = {}) => nativeCronJob('sync', '0 * * * *', spec);

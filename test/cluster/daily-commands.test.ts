@@ -4,13 +4,12 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import { beforeAll, expect, test } from 'vitest';
+import { clusterStore, createMinutehand } from '#index.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';
 import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { MIXED_LOG } from '#test/store/cluster/read/kubelet-answers.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
-// biome-ignore lint/style/noRestrictedImports: the package entry has no subpath import
-import { clusterStore, createMinutehand } from '../../src/index.ts';
 import { STAMP, setLog } from './health/container-logs.ts';
 import { container } from './health/cron-job.ts';
 import {

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse, parseAllDocuments, stringify } from 'yaml';
-import { exported, WITH_BACKUPS } from '#test/app/export/workspace.ts';
+import { exported, WITH_BACKUPS } from '#test/app/install/export/workspace.ts';
 import { findProgram } from '#test/support/find-program.ts';
 import { HELM, helmChart } from '#test/support/helm.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';

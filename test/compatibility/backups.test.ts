@@ -4,7 +4,7 @@ import { extname, join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { storedBackups } from '#app/import/stored-backups.ts';
+import { storedBackups } from '#app/backups/import/stored-backups.ts';
 import { recordedParameters } from '#backups/api/parameters.ts';
 import { resolveTarget } from '#backups/database/target.ts';
 import { restorePointOf } from '#backups/restore/restore-point.ts';

@@ -9,7 +9,7 @@ import {
   START,
   simulatedCluster,
   time,
-} from '#test/app/history/cluster.ts';
+} from '#test/app/reconcile/history/cluster.ts';
 
 /** The hours from the start at which each job fails before the upgrade. All but `nightly` are hourly. */
 const FAILURES: Readonly<Record<string, readonly number[]>> = {

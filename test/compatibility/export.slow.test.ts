@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { VERSION } from '#app/version.ts';
-import { runExport } from '#test/app/export/workspace.ts';
+import { VERSION } from '#app/session/version.ts';
+import { runExport } from '#test/app/install/export/workspace.ts';
 import { HELM } from '#test/support/helm.ts';
 import { type Files, inDirectory, releasesWith, unpacked } from './interfaces.ts';
 import { run } from './recordings.ts';

@@ -1,6 +1,6 @@
 /** A run history with every outcome. A release writes it, and any build can continue from its Leases. */
 import { keyOf } from '#core/object/key.ts';
-import { every, HOUR, nativeCronJob, START, simulatedCluster } from '#test/app/history/cluster.ts';
+import { every, HOUR, nativeCronJob, START, simulatedCluster } from '#test/app/reconcile/history/cluster.ts';
 import { type Facts, valueFacts } from './interfaces.ts';
 
 const END = START + 30 * HOUR + 10;

@@ -1,6 +1,6 @@
 /** `restore --lost` must recognise a data directory whose last Backup an earlier release has taken. */
 import { expect, test } from 'vitest';
-import { survivalDoubt } from '#app/manual/restore/lost-doubts.ts';
+import { survivalDoubt } from '#app/backups/restore/lost-doubts.ts';
 import { succeeds } from '#test/system/strategies/contract/contract.ts';
 import { ChartSite } from '#test/system/strategies/contract/site.ts';
 import { describeWith, openResources } from '#test/system/strategies/pods.ts';

@@ -125,7 +125,7 @@ await packOnce('restores', () => recordRestores(root));
 await packOnce('mongodb', () => recordMongodb(root));
 await packOnce('identities', () => recordIdentities(root));
 await packOnce('export', () => recordExport(root));
-const { simulatedCluster } = await import(join(root, 'test/app/history/cluster.ts'));
+const { simulatedCluster } = await import(join(root, 'test/app/reconcile/history/cluster.ts'));
 saveIfNew('history', await recordHistory(simulatedCluster));
 packIfNew('chat-alerts', await recordChatAlerts(simulatedCluster));
 packIfNew('summary', await recordSummary(simulatedCluster));

@@ -1,7 +1,15 @@
 /** The JSON of the weekly summary, for a week whose run history a release has written. */
 import { LAST_COMPLETED_ANNOTATION } from '#core/object/annotations.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { DAY, every, HOUR, nativeCronJob, START, simulatedCluster, time } from '#test/app/history/cluster.ts';
+import {
+  DAY,
+  every,
+  HOUR,
+  nativeCronJob,
+  START,
+  simulatedCluster,
+  time,
+} from '#test/app/reconcile/history/cluster.ts';
 import { type Facts, jsonFacts, valueFacts } from './interfaces.ts';
 
 const END = START + 9 * DAY + 8 * HOUR + 70;

@@ -32,8 +32,9 @@ const LAYERS = {
 
 /** Directories that only the listed ones may import, whatever the layers allow. This keeps output and I/O out of the rules. */
 const IMPORTED_ONLY_BY = {
-  '#render/': '#render/ #*/render/ #cli/ #app/sinks/ #app/notify/',
-  '#*/render/': '#*/render/ #cli/ #app/sinks/ #app/notify/',
+  '#render/': '#render/ #*/render/ #cli/ #app/health/sinks/ #app/health/notify/',
+  '#*/render/':
+    '#*/render/ #cli/ #app/health/sinks/ #app/health/notify/ #app/session/config/templated-body.ts',
   '#review/repository/': '#review/repository/ #app/',
   '#backups/driver/': '#backups/driver/',
   '#backups/plan/': '#backups/plan/',
@@ -41,7 +42,7 @@ const IMPORTED_ONLY_BY = {
 
 /** Modules that only one directory or file of a layer may import. */
 const EXCEPTIONS = {
-  '#app/config/overrides.ts': 'node:util',
+  '#app/session/config/overrides.ts': 'node:util',
   '#backups/plan/': '#schedules/operators/',
   '#core/change/schema-parts.ts': 'zod',
   '#core/change/*-schema.ts': 'zod',

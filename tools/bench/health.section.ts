@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import type { SummaryDocument } from '#app/notify/send-summary.ts';
+import type { SummaryDocument } from '#app/health/notify/send-summary.ts';
 import { LEASE } from '#core/object/resource.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { type Instant, instant } from '#core/time/instant.ts';

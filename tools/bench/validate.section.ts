@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { ValidateDocument } from '#app/validate/validate.ts';
+import type { ValidateDocument } from '#app/review/validate/validate.ts';
 import { preload } from '#test/support/preload.ts';
 import { buildsWith, type Measurement, type Section } from './section.ts';
 import { takeTurns } from './turns.ts';

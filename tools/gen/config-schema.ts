@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { configSchema } from '#app/config/config-schema.ts';
-import type { Registry } from '#app/ports.ts';
+import { configSchema } from '#app/session/config/config-schema.ts';
+import type { Registry } from '#app/session/ports.ts';
 
 /** The configuration rules as a JSON Schema, for editors. */
 export function configJsonSchema(registry: Registry): object {

@@ -3,10 +3,10 @@
  * poll records a baseline: the tick Jobs that already exist. Later polls judge only the Jobs that are new since then.
  */
 
-import { type CauseReporter, causeReporter } from '#app/cause-reporter.ts';
-import { objectsIn } from '#app/load/list.ts';
-import type { OpenedStore, Ports } from '#app/ports.ts';
-import { listWarnings } from '#app/query/read-health.ts';
+import { listWarnings } from '#app/health/status/read-health.ts';
+import { type CauseReporter, causeReporter } from '#app/session/cause-reporter.ts';
+import { objectsIn } from '#app/session/load/list.ts';
+import type { OpenedStore, Ports } from '#app/session/ports.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { itemsAt, textAt } from '#core/object/value-at.ts';

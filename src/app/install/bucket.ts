@@ -3,7 +3,7 @@
  * otherwise show only in the first backup.
  */
 
-import { readText } from '#app/config/parsers.ts';
+import { readText } from '#app/session/config/parsers.ts';
 import { BUCKET_SYNTAX, REJECTED_TYPE } from '#backups/storage/bucket.ts';
 
 /** A login, a port or a query would become part of the bucket's name or prefix. */

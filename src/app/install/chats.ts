@@ -3,9 +3,9 @@
  * is a sink that people read, such as Slack.
  */
 
-import type { SinkSettings } from '#app/config/config.ts';
-import { isChatSink } from '#app/notify/sink-policy.ts';
-import { urlSecret, urlVariable } from '#app/notify/url-source.ts';
+import { isChatSink } from '#app/health/notify/sink-policy.ts';
+import { urlSecret, urlVariable } from '#app/health/notify/url-source.ts';
+import type { SinkSettings } from '#app/session/config/config.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { Json } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';

@@ -1,6 +1,6 @@
 /** Builds commands for the user to paste. They repeat the user's `--kubeconfig` and `--context`. */
 
-import { clusterFlagsOf } from '#app/cluster-flags.ts';
+import { clusterFlagsOf } from '#app/session/cluster-flags.ts';
 import { shellQuote } from '#core/text/shell-quote.ts';
 
 export interface ClusterChoice {

@@ -6,7 +6,7 @@
  * 3. Delete the programs that no revision uses, even if Helm has failed.
  */
 
-import { MinutehandError, notice } from '#app/result.ts';
+import { MinutehandError, notice } from '#app/session/result.ts';
 import type { Json } from '#core/object/object.ts';
 import { memberAt, textAt } from '#core/object/value-at.ts';
 import { BUILT_CHART } from '#source/program-archive.ts';

@@ -5,8 +5,8 @@
  * This file parses the flags only to learn which keys the user has set, and which keys the user wants to remove.
  */
 
-import type { Ports } from '#app/ports.ts';
-import { invalidOptions } from '#app/result.ts';
+import type { Ports } from '#app/session/ports.ts';
+import { invalidOptions } from '#app/session/result.ts';
 import { withoutUrlPaths } from '#core/mask/known-secrets.ts';
 import type { Json } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';

@@ -8,8 +8,8 @@ import {
   candidatesAmong,
   DEFAULT_INSTALLATION,
   permissionsOf,
-} from '#app/load/installation.ts';
-import type { Ports } from '#app/ports.ts';
+} from '#app/session/load/installation.ts';
+import type { Ports } from '#app/session/ports.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { Json, KubeObject, ObjectKey } from '#core/object/object.ts';

@@ -5,10 +5,10 @@
  * - `config.namespaces` says what the ticks watch. A deleted namespace there is an error, which the user must fix.
  */
 
-import { ALL_NAMESPACES } from '#app/load/installation.ts';
-import { objectsIn } from '#app/load/list.ts';
-import type { OpenedStore } from '#app/ports.ts';
-import { invalidOptions, type MinutehandError, type Notice, notice } from '#app/result.ts';
+import { ALL_NAMESPACES } from '#app/session/load/installation.ts';
+import { objectsIn } from '#app/session/load/list.ts';
+import type { OpenedStore } from '#app/session/ports.ts';
+import { invalidOptions, type MinutehandError, type Notice, notice } from '#app/session/result.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { scalarTextsAt } from '#core/object/value-at.ts';
 import { nearestName } from '#core/text/nearest-name.ts';

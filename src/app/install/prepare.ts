@@ -7,10 +7,10 @@
  * The program is Minutehand's own code. It is stored in ConfigMaps, unless the user runs an image that contains it.
  */
 
-import { ALL_NAMESPACES } from '#app/load/installation.ts';
-import type { OpenedStore, Ports } from '#app/ports.ts';
-import { invalidOptions, type Notice, notice } from '#app/result.ts';
-import { VERSION } from '#app/version.ts';
+import { ALL_NAMESPACES } from '#app/session/load/installation.ts';
+import type { OpenedStore, Ports } from '#app/session/ports.ts';
+import { invalidOptions, type Notice, notice } from '#app/session/result.ts';
+import { VERSION } from '#app/session/version.ts';
 import { withoutUrlPaths } from '#core/mask/known-secrets.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { memberAt, scalarTextsAt } from '#core/object/value-at.ts';

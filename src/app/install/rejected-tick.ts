@@ -3,10 +3,10 @@
  * to inspect then, only a FailedCreate event about the CronJob.
  */
 
-import { CRON_JOB } from '#app/load/cluster-installation.ts';
-import { objectsIn } from '#app/load/list.ts';
-import type { OpenedStore } from '#app/ports.ts';
-import { listWarnings } from '#app/query/read-health.ts';
+import { listWarnings } from '#app/health/status/read-health.ts';
+import { CRON_JOB } from '#app/session/load/cluster-installation.ts';
+import { objectsIn } from '#app/session/load/list.ts';
+import type { OpenedStore } from '#app/session/ports.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import { keyIn } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';

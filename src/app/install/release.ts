@@ -3,10 +3,10 @@
  * manages, such as Flux, and one that is newer than this command.
  */
 
-import { CONFIG_MAP, installerOf } from '#app/load/installation.ts';
-import type { OpenedStore } from '#app/ports.ts';
-import { rejected } from '#app/result.ts';
-import { VERSION } from '#app/version.ts';
+import { CONFIG_MAP, installerOf } from '#app/session/load/installation.ts';
+import type { OpenedStore } from '#app/session/ports.ts';
+import { rejected } from '#app/session/result.ts';
+import { VERSION } from '#app/session/version.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { asObject, itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
 import { readIfExists } from './cluster.ts';

@@ -1,7 +1,7 @@
 /** Validates the webhook URL of `minutehand install --slack`, before it becomes a Helm value. */
 
-import { urlProblem } from '#app/config/parsers.ts';
-import { invalidOptions } from '#app/result.ts';
+import { urlProblem } from '#app/session/config/parsers.ts';
+import { invalidOptions } from '#app/session/result.ts';
 
 /** The URLs that the chart accepts. */
 const HTTP_URL_WITHOUT_FRAGMENT = /^https?:\/\/[^#]+$/;

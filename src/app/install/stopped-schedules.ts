@@ -1,11 +1,11 @@
 /** Keeps an upgrade from stopping schedules whose mistakes the installed version ignores. */
 
-import { settingsOf } from '#app/config/settings.ts';
-import { hasGaps } from '#app/load/list.ts';
-import { isSelected } from '#app/load/select.ts';
-import { resolveNow } from '#app/load/session.ts';
-import type { OpenedStore, Ports } from '#app/ports.ts';
-import { MinutehandError } from '#app/result.ts';
+import { settingsOf } from '#app/session/config/settings.ts';
+import { hasGaps } from '#app/session/load/list.ts';
+import { isSelected } from '#app/session/load/select.ts';
+import { resolveNow } from '#app/session/load/session.ts';
+import type { OpenedStore, Ports } from '#app/session/ports.ts';
+import { MinutehandError } from '#app/session/result.ts';
 import { compileSchedule } from '#core/decide/decide.ts';
 import type { Finding, Schedule, ScheduleKind } from '#core/kind/kind.ts';
 import { isNearMiss, stoppingKeyFindings } from '#core/kind/near-miss.ts';

@@ -3,10 +3,10 @@
  * immutable ConfigMap, whose name the chart's _program.tpl derives from the checksum.
  */
 
-import { CONFIG_MAP } from '#app/load/installation.ts';
-import { objectsIn } from '#app/load/list.ts';
-import type { OpenedStore } from '#app/ports.ts';
-import { MinutehandError } from '#app/result.ts';
+import { CONFIG_MAP } from '#app/session/load/installation.ts';
+import { objectsIn } from '#app/session/load/list.ts';
+import type { OpenedStore } from '#app/session/ports.ts';
+import { MinutehandError } from '#app/session/result.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';

@@ -1,10 +1,10 @@
 /** Summarizes a release from its manifest, for the preview and the JSON output of `install`. */
 
-import type { Config, SinkSettings } from '#app/config/config.ts';
-import { programChecksumOf } from '#app/load/exported-program.ts';
-import type { FoundInstallation } from '#app/load/installation.ts';
-import { alertAfterOf, hasDefaultWait } from '#app/notify/sink-policy.ts';
-import type { Registry } from '#app/ports.ts';
+import { alertAfterOf, hasDefaultWait } from '#app/health/notify/sink-policy.ts';
+import type { Config, SinkSettings } from '#app/session/config/config.ts';
+import { programChecksumOf } from '#app/session/load/exported-program.ts';
+import type { FoundInstallation } from '#app/session/load/installation.ts';
+import type { Registry } from '#app/session/ports.ts';
 import { itemsAt, textAt } from '#core/object/value-at.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
 import { tickContainer } from '#kubernetes/api/tick-cron-job.ts';

@@ -1,13 +1,13 @@
 /** Sends a test message to the chats that `install` has added or changed, and turns the failures into notices. */
 
-import type { SinkSettings } from '#app/config/config.ts';
-import { findInstallationIn } from '#app/load/cluster-installation.ts';
-import { type ClusterTest, testInCluster, unstartedTest } from '#app/notify/cluster-test.ts';
-import { sinkNames } from '#app/notify/delivery-text.ts';
-import type { TestHost } from '#app/notify/run-test-job.ts';
-import { testCommand } from '#app/notify/test-installation.ts';
-import type { ClusterOptions } from '#app/ports.ts';
-import { type Notice, notice } from '#app/result.ts';
+import { type ClusterTest, testInCluster, unstartedTest } from '#app/health/notify/cluster-test.ts';
+import { sinkNames } from '#app/health/notify/delivery-text.ts';
+import type { TestHost } from '#app/health/notify/run-test-job.ts';
+import { testCommand } from '#app/health/notify/test-installation.ts';
+import type { SinkSettings } from '#app/session/config/config.ts';
+import { findInstallationIn } from '#app/session/load/cluster-installation.ts';
+import type { ClusterOptions } from '#app/session/ports.ts';
+import { type Notice, notice } from '#app/session/result.ts';
 import { RELEASE } from './helm.ts';
 
 /** The chart gives this name to the sink of `--slack`. */

@@ -9,9 +9,9 @@
  *   `config.namespaces`, and `*` means all watched ones.
  */
 
-import { ALL_NAMESPACES } from '#app/load/installation.ts';
-import { invalidOptions, rejected } from '#app/result.ts';
-import { VERSION } from '#app/version.ts';
+import { ALL_NAMESPACES } from '#app/session/load/installation.ts';
+import { invalidOptions, rejected } from '#app/session/result.ts';
+import { VERSION } from '#app/session/version.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { fieldAt, memberAt, objectAt, scalarTextsAt, textAt } from '#core/object/value-at.ts';

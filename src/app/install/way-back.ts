@@ -12,8 +12,8 @@
  * `purpose` is always the opening of the advice, such as "to undo it".
  */
 
-import { hasGaps, objectsIn } from '#app/load/list.ts';
-import { MinutehandError, type Notice, notice } from '#app/result.ts';
+import { hasGaps, objectsIn } from '#app/session/load/list.ts';
+import { MinutehandError, type Notice, notice } from '#app/session/result.ts';
 import { type Handover, handoverOf } from '#core/kind/handover.ts';
 import { compareKeys, keyText } from '#core/object/key.ts';
 import type { JsonObject, ObjectKey } from '#core/object/object.ts';

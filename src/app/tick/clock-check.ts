@@ -1,7 +1,7 @@
 /** Keeps a wrong clock from moving anchors into the future, where they would stop their schedules. */
 
-import type { Session } from '#app/load/session.ts';
-import { MinutehandError, notice } from '#app/result.ts';
+import type { Session } from '#app/session/load/session.ts';
+import { MinutehandError, notice } from '#app/session/result.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { spanText } from '#core/time/span-text.ts';
 

@@ -1,6 +1,6 @@
 /** Reads and decides the follow-up of a tick, from the orders that it has created or plans to create. */
 
-import { listTypes } from '#app/load/list.ts';
+import { listTypes } from '#app/session/load/list.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { keyId } from '#core/object/key.ts';

@@ -1,6 +1,6 @@
-import type { LeaseName } from '#app/config/parsers.ts';
-import type { Session } from '#app/load/session.ts';
-import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
+import type { LeaseName } from '#app/session/config/parsers.ts';
+import type { Session } from '#app/session/load/session.ts';
+import { MinutehandError, notice, type UseCaseResult } from '#app/session/result.ts';
 import { type Lag, lagOf, withGaps } from '#core/model/lag.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { shell } from '#core/text/shell-quote.ts';

@@ -1,7 +1,7 @@
 /** Makes the cost of a command with `-n` follow that namespace's CronJobs, Jobs and events, and not the cluster's. */
 
-import { namespaceOf } from '#app/load/select.ts';
-import type { Session } from '#app/load/session.ts';
+import { namespaceOf } from '#app/session/load/select.ts';
+import type { Session } from '#app/session/load/session.ts';
 import { allObjects } from '#core/model/observed.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { JOB } from '#kubernetes/api/resources.ts';

@@ -1,7 +1,7 @@
-import { readShard } from '#app/config/parsers.ts';
-import { objectsIn } from '#app/load/list.ts';
-import { foundIn } from '#app/load/releases.ts';
-import { hasFilters } from '#app/load/select.ts';
+import { readShard } from '#app/session/config/parsers.ts';
+import { objectsIn } from '#app/session/load/list.ts';
+import { foundIn } from '#app/session/load/releases.ts';
+import { hasFilters } from '#app/session/load/select.ts';
 import {
   assertOneInstallation,
   type Call,
@@ -9,16 +9,16 @@ import {
   type Session,
   useInstallation,
   withSession,
-} from '#app/load/session.ts';
-import type { CommonOptions, Optional } from '#app/options.ts';
-import type { OrphanRemoval, Ports } from '#app/ports.ts';
+} from '#app/session/load/session.ts';
+import type { CommonOptions, Optional } from '#app/session/options.ts';
+import type { OrphanRemoval, Ports } from '#app/session/ports.ts';
 import {
   diagnosticError,
   invalidOptions,
   MinutehandError,
   parseOption,
   type UseCaseResult,
-} from '#app/result.ts';
+} from '#app/session/result.ts';
 import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import { dropUnsafeChanges } from '#core/change/check.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';

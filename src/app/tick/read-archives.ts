@@ -1,6 +1,6 @@
 /** Reads the part of a large archive, such as the Backups, that a tick needs. */
 
-import { listType, type Reader, SMALL } from '#app/load/list.ts';
+import { listType, type Reader, SMALL } from '#app/session/load/list.ts';
 import type { Archive } from '#core/kind/driver.ts';
 import { filterListing, listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { isPartialListing, withPartialRead } from '#core/model/partial-listing.ts';

@@ -1,4 +1,4 @@
-import { objectsIn } from '#app/load/list.ts';
+import { objectsIn } from '#app/session/load/list.ts';
 import {
   type LabelledReference,
   type Live,

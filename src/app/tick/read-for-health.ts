@@ -1,4 +1,4 @@
-import type { StoredHistory } from '#app/history/open-history.ts';
+import type { StoredHistory } from '#app/session/history/open-history.ts';
 import {
   isTooLarge,
   LOOKUPS_AT_ONCE,
@@ -7,8 +7,8 @@ import {
   lookUp,
   type Reader,
   SMALL,
-} from '#app/load/list.ts';
-import { isSelected, type Selection } from '#app/load/select.ts';
+} from '#app/session/load/list.ts';
+import { isSelected, type Selection } from '#app/session/load/select.ts';
 import { predecessorsOf } from '#core/after/links.ts';
 import type { Origin } from '#core/capture/capture.ts';
 import { draftSchedules } from '#core/decide/draft.ts';

@@ -1,4 +1,4 @@
-import { listTypes, type Reader } from '#app/load/list.ts';
+import { listTypes, type Reader } from '#app/session/load/list.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { listingOf, type Observed, typeId } from '#core/model/observed.ts';

@@ -1,6 +1,6 @@
 /** Reads parts of the lists that are too large to read in full. */
 
-import { LOOKUPS_AT_ONCE, listType, lookUp, type Reader } from '#app/load/list.ts';
+import { LOOKUPS_AT_ONCE, listType, lookUp, type Reader } from '#app/session/load/list.ts';
 import { selectPredecessors } from '#core/after/links.ts';
 import type { ScheduleInput } from '#core/decide/draft.ts';
 import type { Entry } from '#core/decide/settle.ts';

@@ -1,6 +1,6 @@
 /** Reads the namespaces of a large list whose hourly sweep is due. */
 
-import { listType, type Reader } from '#app/load/list.ts';
+import { listType, type Reader } from '#app/session/load/list.ts';
 import { deferredNamespaces, listingOf, NOT_IN_THIS_TICK, type Observed } from '#core/model/observed.ts';
 import { withPartialRead } from '#core/model/partial-listing.ts';
 import { type PlannedList, withListResult } from '#core/read-plan/reading.ts';

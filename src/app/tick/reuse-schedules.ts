@@ -1,4 +1,4 @@
-import { hasGaps, SMALL } from '#app/load/list.ts';
+import { hasGaps, SMALL } from '#app/session/load/list.ts';
 import { listingOf, type Observed, typeId } from '#core/model/observed.ts';
 import { isPartialListing } from '#core/model/partial-listing.ts';
 import { keyId, keyOf } from '#core/object/key.ts';

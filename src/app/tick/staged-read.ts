@@ -1,4 +1,4 @@
-import { isTooLarge, listTypes, type Reader, SMALL } from '#app/load/list.ts';
+import { isTooLarge, listTypes, type Reader, SMALL } from '#app/session/load/list.ts';
 import type { ScheduleInput } from '#core/decide/draft.ts';
 import type { MemberLists } from '#core/group/members.ts';
 import type { Archive, Lookup } from '#core/kind/driver.ts';

@@ -3,8 +3,8 @@
  * cleanup is over. run-tick.ts creates them once, and all passes share them.
  */
 
-import type { Session } from '#app/load/session.ts';
-import { notice } from '#app/result.ts';
+import type { Session } from '#app/session/load/session.ts';
+import { notice } from '#app/session/result.ts';
 import type { HeldLease } from './lease.ts';
 
 export interface TickLimits {

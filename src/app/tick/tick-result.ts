@@ -1,6 +1,6 @@
 /** Joins the passes of a tick into one result. */
 
-import { MinutehandError, type ResultStatus } from '#app/result.ts';
+import { MinutehandError, type ResultStatus } from '#app/session/result.ts';
 import type { ApplyReport } from '#core/change/applied.ts';
 import { toAppliedDocument } from '#core/change/applied-document.ts';
 import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';

@@ -1,9 +1,9 @@
 /** Evaluates a tick for a command that reports on schedules or changes them. */
 
-import type { Installation } from '#app/load/installation.ts';
-import { chooseInstallation } from '#app/load/releases.ts';
-import { type Call, type Session, useInstallation, withSession } from '#app/load/session.ts';
-import type { UseCaseResult } from '#app/result.ts';
+import type { Installation } from '#app/session/load/installation.ts';
+import { chooseInstallation } from '#app/session/load/releases.ts';
+import { type Call, type Session, useInstallation, withSession } from '#app/session/load/session.ts';
+import type { UseCaseResult } from '#app/session/result.ts';
 import { decidedEntries } from '#core/forecast/entries.ts';
 import { allObjects } from '#core/model/observed.ts';
 import { canJoinGroup } from '#core/object/group.ts';

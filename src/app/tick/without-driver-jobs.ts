@@ -1,6 +1,6 @@
 /** The Job driver's Jobs carry their scripts, so each has about 100 KB. No schedule's decision or health uses them. */
 
-import type { Reader } from '#app/load/list.ts';
+import type { Reader } from '#app/session/load/list.ts';
 import { PLAN } from '#backups/api/resources.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';

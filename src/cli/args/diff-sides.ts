@@ -1,7 +1,7 @@
-import type { StatusSource } from '#app/diff/request.ts';
-import type { SideSource } from '#app/diff/side.ts';
-import type { ManifestSource } from '#app/load/manifest-source.ts';
-import { invalidOptions } from '#app/result.ts';
+import type { StatusSource } from '#app/review/diff/request.ts';
+import type { SideSource } from '#app/review/diff/side.ts';
+import type { ManifestSource } from '#app/session/load/manifest-source.ts';
+import { invalidOptions } from '#app/session/result.ts';
 import { diffAdvice } from './diff-advice.ts';
 import type { CommonFlags } from './flags.ts';
 import { clusterOf, manifestsOf } from './options.ts';

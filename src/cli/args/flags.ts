@@ -5,7 +5,7 @@ import {
   readSelector,
   readShard,
   readText,
-} from '#app/config/parsers.ts';
+} from '#app/session/config/parsers.ts';
 import type { FlagValues } from '#cli/define-command.ts';
 import { DEFAULT_WAIT } from './argv.ts';
 import { readAnyTime } from './times.ts';

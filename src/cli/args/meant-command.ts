@@ -1,7 +1,7 @@
 /** Replaces the read-only commands that kubectl teaches with those that show the same thing. */
 
-import { matchesType } from '#app/query/object-ref.ts';
-import { notice } from '#app/result.ts';
+import { notice } from '#app/session/result.ts';
+import { matchesType } from '#app/tick/select/object-ref.ts';
 import { loadCommands } from '#cli/commands.ts';
 import type { FlagParameter } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';

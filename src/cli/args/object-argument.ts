@@ -1,6 +1,6 @@
-import { readText } from '#app/config/parsers.ts';
-import type { Registry } from '#app/ports.ts';
-import { invalidOptions } from '#app/result.ts';
+import { readText } from '#app/session/config/parsers.ts';
+import type { Registry } from '#app/session/ports.ts';
+import { invalidOptions } from '#app/session/result.ts';
 import type { Context } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import type { Driver } from '#core/kind/driver.ts';

@@ -1,8 +1,8 @@
-import { readShard } from '#app/config/parsers.ts';
-import type { ManifestSource, RepositorySource } from '#app/load/manifest-source.ts';
-import type { ClusterStoreRef, StoreRef } from '#app/load/session.ts';
-import type { WriteOptions } from '#app/options.ts';
-import { invalidOptions, parseOption } from '#app/result.ts';
+import { readShard } from '#app/session/config/parsers.ts';
+import type { ManifestSource, RepositorySource } from '#app/session/load/manifest-source.ts';
+import type { ClusterStoreRef, StoreRef } from '#app/session/load/session.ts';
+import type { WriteOptions } from '#app/session/options.ts';
+import { invalidOptions, parseOption } from '#app/session/result.ts';
 import type { Io } from '#cli/io.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import type { Instant } from '#core/time/instant.ts';

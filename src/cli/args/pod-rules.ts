@@ -1,5 +1,5 @@
-import { readDuration } from '#app/config/parsers.ts';
-import { parseOption } from '#app/result.ts';
+import { readDuration } from '#app/session/config/parsers.ts';
+import { parseOption } from '#app/session/result.ts';
 import type { SimulatedPodExit } from '#core/run/pod-simulator.ts';
 import type { ConfiguredPodResult, IndexRange, PartRule } from '#explain/simulation/orders/pod-results.ts';
 

@@ -1,7 +1,7 @@
 /** The parser of every flag that takes a time. */
 
-import { readDuration } from '#app/config/parsers.ts';
-import { type Notice, notice } from '#app/result.ts';
+import { readDuration } from '#app/session/config/parsers.ts';
+import { type Notice, notice } from '#app/session/result.ts';
 import { lazy } from '#core/object/memoized.ts';
 import { shellQuote } from '#core/text/shell-quote.ts';
 import { DURATION_FORM } from '#core/time/duration.ts';

@@ -1,5 +1,5 @@
-import { adopt, adoptMany } from '#app/manual/adopt.ts';
-import { invalidOptions } from '#app/result.ts';
+import { adopt, adoptMany } from '#app/schedules/adopt.ts';
+import { invalidOptions } from '#app/session/result.ts';
 import {
   clusterFlags,
   decisionFlags,

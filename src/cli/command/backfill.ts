@@ -1,4 +1,4 @@
-import { type AppliedBackfill, backfill } from '#app/manual/backfill.ts';
+import { type AppliedBackfill, backfill } from '#app/schedules/backfill.ts';
 import { DEFAULT_WAIT } from '#cli/args/argv.ts';
 import { budgetFlags, optionalFlag, switchFlag, waitFlag, writeFlags } from '#cli/args/flags.ts';
 import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';

@@ -1,5 +1,5 @@
-import { capture } from '#app/capture/capture.ts';
-import { EXIT_BY_STATUS } from '#app/exit-code.ts';
+import { capture } from '#app/reconcile/capture/capture.ts';
+import { EXIT_BY_STATUS } from '#app/session/exit-code.ts';
 import { budgetFlags, defaultChoiceFlag, inputFlags, outputFlags, tickFlags } from '#cli/args/flags.ts';
 import { callOf } from '#cli/args/options.ts';
 import { defineCommand } from '#cli/define-command.ts';

@@ -1,4 +1,4 @@
-import { EXIT } from '#app/exit-code.ts';
+import { EXIT } from '#app/session/exit-code.ts';
 import { BASH_SCRIPT } from '#cli/completion/bash-script.ts';
 import { FISH_SCRIPT } from '#cli/completion/fish-script.ts';
 import { ZSH_SCRIPT } from '#cli/completion/zsh-script.ts';

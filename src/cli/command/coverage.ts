@@ -1,5 +1,5 @@
-import { coverage } from '#app/coverage/coverage.ts';
-import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/exit-code.ts';
+import { coverage } from '#app/review/coverage/coverage.ts';
+import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/session/exit-code.ts';
 import {
   clusterFlags,
   decisionFlags,

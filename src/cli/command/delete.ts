@@ -1,8 +1,8 @@
-import { type DeletionReviewer, deleteBackups } from '#app/backup-files/delete.ts';
-import type { DeleteSubjects } from '#app/backup-files/delete-selection.ts';
-import { readText } from '#app/config/parsers.ts';
-import { matchesType } from '#app/query/object-ref.ts';
-import { invalidOptions, notice } from '#app/result.ts';
+import { type DeletionReviewer, deleteBackups } from '#app/backups/files/delete.ts';
+import type { DeleteSubjects } from '#app/backups/files/delete-selection.ts';
+import { readText } from '#app/session/config/parsers.ts';
+import { invalidOptions, notice } from '#app/session/result.ts';
+import { matchesType } from '#app/tick/select/object-ref.ts';
 import { BACKUP } from '#backups/api/resources.ts';
 import {
   clusterFlags,

@@ -1,8 +1,8 @@
-import { readCommentLimit, readText, readWindow } from '#app/config/parsers.ts';
-import { type DiffResult, diff, UnreadableSidesError } from '#app/diff/diff.ts';
-import { revisionOf, sideName } from '#app/diff/side.ts';
-import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/exit-code.ts';
-import { MinutehandError, type Notice, notice } from '#app/result.ts';
+import { type DiffResult, diff, UnreadableSidesError } from '#app/review/diff/diff.ts';
+import { revisionOf, sideName } from '#app/review/diff/side.ts';
+import { readCommentLimit, readText, readWindow } from '#app/session/config/parsers.ts';
+import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/session/exit-code.ts';
+import { MinutehandError, type Notice, notice } from '#app/session/result.ts';
 import { diffSidesFromFlags, statusSourceFromFlags } from '#cli/args/diff-sides.ts';
 import {
   inputFlags,

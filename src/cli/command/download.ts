@@ -1,5 +1,5 @@
-import { downloadBackup } from '#app/backup-files/download.ts';
-import { readText } from '#app/config/parsers.ts';
+import { downloadBackup } from '#app/backups/files/download.ts';
+import { readText } from '#app/session/config/parsers.ts';
 import { clusterFlags, decisionFlags, optionalFlag, outputFlags, selectionFlags } from '#cli/args/flags.ts';
 import { referenceOf, wordArgument } from '#cli/args/object-argument.ts';
 import { callOf, toDate } from '#cli/args/options.ts';

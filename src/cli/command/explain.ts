@@ -1,4 +1,4 @@
-import { type ExplainResult, explainObject } from '#app/query/explain.ts';
+import { type ExplainResult, explainObject } from '#app/explain/explain.ts';
 import { inspectionFlags, outputFlags } from '#cli/args/flags.ts';
 import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf } from '#cli/args/options.ts';

@@ -1,9 +1,9 @@
-import { readText } from '#app/config/parsers.ts';
-import { EXIT, type ExitCode } from '#app/exit-code.ts';
-import { listBackups } from '#app/query/backups.ts';
-import { listHandovers } from '#app/query/handovers.ts';
-import { matchesType } from '#app/query/object-ref.ts';
-import { invalidOptions } from '#app/result.ts';
+import { listBackups } from '#app/backups/list-backups.ts';
+import { listHandovers } from '#app/health/status/handovers.ts';
+import { readText } from '#app/session/config/parsers.ts';
+import { EXIT, type ExitCode } from '#app/session/exit-code.ts';
+import { invalidOptions } from '#app/session/result.ts';
+import { matchesType } from '#app/tick/select/object-ref.ts';
 import { BACKUP } from '#backups/api/resources.ts';
 import {
   clusterFlags,

@@ -1,7 +1,7 @@
-import { readText } from '#app/config/parsers.ts';
-import { importBackups } from '#app/import/import-backups.ts';
-import { matchesType } from '#app/query/object-ref.ts';
-import { invalidOptions } from '#app/result.ts';
+import { importBackups } from '#app/backups/import/import-backups.ts';
+import { readText } from '#app/session/config/parsers.ts';
+import { invalidOptions } from '#app/session/result.ts';
+import { matchesType } from '#app/tick/select/object-ref.ts';
 import { BACKUP } from '#backups/api/resources.ts';
 import {
   clusterFlags,

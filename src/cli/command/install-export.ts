@@ -1,8 +1,8 @@
 /** The part of `install` that handles `--export`. */
 
-import type { ExitCode } from '#app/exit-code.ts';
-import { type ExportDocument, exportManifests } from '#app/export/export.ts';
-import { assertFlagsApply, type RejectedFlags } from '#app/export/flags.ts';
+import { type ExportDocument, exportManifests } from '#app/install/export/export.ts';
+import { assertFlagsApply, type RejectedFlags } from '#app/install/export/flags.ts';
+import type { ExitCode } from '#app/session/exit-code.ts';
 import type { outputFlags } from '#cli/args/flags.ts';
 import type { FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';

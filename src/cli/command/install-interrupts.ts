@@ -1,6 +1,6 @@
 /** Handles Ctrl-C during `install`, and tells the user whether the cluster may have changed. */
 
-import { notice } from '#app/result.ts';
+import { notice } from '#app/session/result.ts';
 import type { Io } from '#cli/io.ts';
 import { printNotice } from '#cli/output/stderr.ts';
 

@@ -3,11 +3,11 @@
  * app/install/install.ts, which calls back through `InstallDialog` whenever the user takes part.
  */
 
-import { readDuration, readNamespace, readText } from '#app/config/parsers.ts';
+import { sinkNames } from '#app/health/notify/delivery-text.ts';
 import { readBucket } from '#app/install/bucket.ts';
 import { type InstallDialog, type InstallDocument, install } from '#app/install/install.ts';
 import { parseSlackUrl } from '#app/install/slack-url.ts';
-import { sinkNames } from '#app/notify/delivery-text.ts';
+import { readDuration, readNamespace, readText } from '#app/session/config/parsers.ts';
 import {
   clusterFlags,
   defaultFlag,

@@ -1,11 +1,11 @@
 /**
- * The command `minutehand logs`: its flags and help. app/logs/logs.ts finds the run and reads its log.
+ * The command `minutehand logs`: its flags and help. app/health/logs/logs.ts finds the run and reads its log.
  * cli/args/meant-command.ts decides earlier whether a command line with `logs` runs this command or `status`.
  */
 
-import { readCount, readText } from '#app/config/parsers.ts';
-import { EXIT } from '#app/exit-code.ts';
-import { showLogs } from '#app/logs/logs.ts';
+import { showLogs } from '#app/health/logs/logs.ts';
+import { readCount, readText } from '#app/session/config/parsers.ts';
+import { EXIT } from '#app/session/exit-code.ts';
 import {
   clusterFlags,
   inputFlags,

@@ -1,6 +1,6 @@
-import { readDuration } from '#app/config/parsers.ts';
-import { type MuteDocument, mute } from '#app/manual/mute.ts';
-import { invalidOptions } from '#app/result.ts';
+import { type MuteDocument, mute } from '#app/schedules/mute.ts';
+import { readDuration } from '#app/session/config/parsers.ts';
+import { invalidOptions } from '#app/session/result.ts';
 import { optionalFlag } from '#cli/args/flags.ts';
 import { referencesOf } from '#cli/args/object-argument.ts';
 import { callOf, withDefaultState } from '#cli/args/options.ts';

@@ -1,8 +1,8 @@
-import { readPositiveDuration, readPositiveInteger, readText } from '#app/config/parsers.ts';
-import type { ExitCode } from '#app/exit-code.ts';
-import { MAX_SLOTS_IN_WINDOW, next } from '#app/query/next.ts';
-import { cannotBeName, nextOfExpression } from '#app/query/next-expression.ts';
-import { invalidOptions } from '#app/result.ts';
+import { MAX_SLOTS_IN_WINDOW, next } from '#app/explain/next.ts';
+import { cannotBeName, nextOfExpression } from '#app/explain/next-expression.ts';
+import { readPositiveDuration, readPositiveInteger, readText } from '#app/session/config/parsers.ts';
+import type { ExitCode } from '#app/session/exit-code.ts';
+import { invalidOptions } from '#app/session/result.ts';
 import { inspectionFlags, listFlags, optionalFlag } from '#cli/args/flags.ts';
 import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf, manifestsOf, optionsOf } from '#cli/args/options.ts';

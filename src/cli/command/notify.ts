@@ -1,9 +1,9 @@
-import { readDuration, readNamespace } from '#app/config/parsers.ts';
-import type { ExitCode } from '#app/exit-code.ts';
-import { deliveryText } from '#app/notify/delivery-text.ts';
-import type { SummaryResult } from '#app/notify/send-summary.ts';
-import { type TestNotificationDocument, testSinks } from '#app/notify/send-test.ts';
-import { invalidOptions, type UseCaseResult } from '#app/result.ts';
+import { deliveryText } from '#app/health/notify/delivery-text.ts';
+import type { SummaryResult } from '#app/health/notify/send-summary.ts';
+import { type TestNotificationDocument, testSinks } from '#app/health/notify/send-test.ts';
+import { readDuration, readNamespace } from '#app/session/config/parsers.ts';
+import type { ExitCode } from '#app/session/exit-code.ts';
+import { invalidOptions, type UseCaseResult } from '#app/session/result.ts';
 import {
   clusterFlags,
   inputFlags,
@@ -78,7 +78,7 @@ async function runSummary(all: Flags, io: Io): Promise<ExitCode> {
   });
   if (misplaced !== undefined) throw invalidOptions(`--${misplaced} applies only to notify test`);
   if (second !== undefined) throw invalidOptions('--sink is given twice; notify summary takes one');
-  const { sendSummary } = await import('#app/notify/send-summary.ts');
+  const { sendSummary } = await import('#app/health/notify/send-summary.ts');
   const call = callOf(io, flags, { sink, dryRun: isDryRun ? 'client' : undefined });
   return presentResult(io, flags, sendSummary(call), (result) =>
     isDryRun ? previewText(result) : deliveryText(result.sinks),
@@ -108,7 +108,7 @@ async function testInstalledSinks(flags: TestFlags, io: Io): Promise<TestResult>
   const { 'in-cluster': inCluster, namespace, sink: names = [], wait = DEFAULT_WAIT_SECONDS } = flags;
   if (wait === 0)
     throw invalidOptions('--wait must be longer than 0s, because the Job is deleted afterwards');
-  const { explainTest, testInstallation } = await import('#app/notify/test-installation.ts');
+  const { explainTest, testInstallation } = await import('#app/health/notify/test-installation.ts');
   const target = { cluster: clusterOf(flags), namespace, names };
   return inCluster ? testInstallation(io, target, wait) : explainTest(io, target);
 }

@@ -1,9 +1,15 @@
-import { LOG_FORMATS, REJECTED_WRITES, readDuration, readLeaseName, readText } from '#app/config/parsers.ts';
-import { EXIT, type ExitCode } from '#app/exit-code.ts';
-import { hasFilters, selectionOf } from '#app/load/select.ts';
-import { invalidOptions } from '#app/result.ts';
-import type { TickObserver } from '#app/sinks/sink.ts';
-import { runOrSkipTick } from '#app/tick/reconcile.ts';
+import type { TickObserver } from '#app/health/sinks/sink.ts';
+import { runOrSkipTick } from '#app/reconcile/reconcile.ts';
+import {
+  LOG_FORMATS,
+  REJECTED_WRITES,
+  readDuration,
+  readLeaseName,
+  readText,
+} from '#app/session/config/parsers.ts';
+import { EXIT, type ExitCode } from '#app/session/exit-code.ts';
+import { hasFilters, selectionOf } from '#app/session/load/select.ts';
+import { invalidOptions } from '#app/session/result.ts';
 import {
   budgetFlags,
   choiceFlag,

@@ -1,7 +1,7 @@
-import { readText } from '#app/config/parsers.ts';
-import { parseSubjects, type RestoreSubjects } from '#app/manual/restore/select.ts';
-import { type Reviewer, restoreMany } from '#app/manual/restore-many.ts';
-import { invalidOptions, notice } from '#app/result.ts';
+import { type Reviewer, restoreMany } from '#app/backups/restore/restore-many.ts';
+import { parseSubjects, type RestoreSubjects } from '#app/backups/restore/select.ts';
+import { readText } from '#app/session/config/parsers.ts';
+import { invalidOptions, notice } from '#app/session/result.ts';
 import {
   clusterFlags,
   dryRunFlag,

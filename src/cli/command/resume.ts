@@ -1,4 +1,4 @@
-import type { SuspendResult } from '#app/manual/set-suspended.ts';
+import type { SuspendResult } from '#app/schedules/set-suspended.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import {
   changeSuspension,

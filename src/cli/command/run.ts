@@ -1,9 +1,9 @@
-import { readText } from '#app/config/parsers.ts';
-import type { ExitCode } from '#app/exit-code.ts';
-import { type RunResult, runSchedule } from '#app/manual/run.ts';
-import { runSchedules } from '#app/manual/run-many.ts';
-import { matchesType } from '#app/query/object-ref.ts';
-import { invalidOptions, type UseCaseResult } from '#app/result.ts';
+import { type RunResult, runSchedule } from '#app/schedules/run.ts';
+import { runSchedules } from '#app/schedules/run-many.ts';
+import { readText } from '#app/session/config/parsers.ts';
+import type { ExitCode } from '#app/session/exit-code.ts';
+import { invalidOptions, type UseCaseResult } from '#app/session/result.ts';
+import { matchesType } from '#app/tick/select/object-ref.ts';
 import { RESTORE_JOB } from '#backups/api/resources.ts';
 import {
   clusterFlags,

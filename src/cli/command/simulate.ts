@@ -1,6 +1,6 @@
-import { readDuration, readPositiveDuration, readText } from '#app/config/parsers.ts';
-import { simulateStore } from '#app/query/simulate.ts';
-import { invalidOptions, parseOption } from '#app/result.ts';
+import { simulateStore } from '#app/explain/simulate.ts';
+import { readDuration, readPositiveDuration, readText } from '#app/session/config/parsers.ts';
+import { invalidOptions, parseOption } from '#app/session/result.ts';
 import {
   budgetFlags,
   defaultChoiceFlag,

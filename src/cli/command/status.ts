@@ -1,5 +1,5 @@
-import { EXIT, EXIT_BY_STATUS } from '#app/exit-code.ts';
-import { status } from '#app/query/status.ts';
+import { status } from '#app/health/status/status.ts';
+import { EXIT, EXIT_BY_STATUS } from '#app/session/exit-code.ts';
 import {
   choicesFlag,
   defaultChoiceFlag,

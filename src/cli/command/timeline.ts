@@ -1,6 +1,6 @@
-import { readPositiveDuration, readText } from '#app/config/parsers.ts';
-import { EXIT_BY_STATUS } from '#app/exit-code.ts';
-import { timeline } from '#app/query/timeline.ts';
+import { timeline } from '#app/explain/timeline.ts';
+import { readPositiveDuration, readText } from '#app/session/config/parsers.ts';
+import { EXIT_BY_STATUS } from '#app/session/exit-code.ts';
 import {
   decisionFlags,
   defaultChoiceFlag,

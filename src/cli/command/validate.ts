@@ -1,6 +1,6 @@
-import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/exit-code.ts';
-import { invalidOptions } from '#app/result.ts';
-import { type ValidateDocument, validate } from '#app/validate/validate.ts';
+import { type ValidateDocument, validate } from '#app/review/validate/validate.ts';
+import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/session/exit-code.ts';
+import { invalidOptions } from '#app/session/result.ts';
 import {
   decisionFlags,
   inputFlags,

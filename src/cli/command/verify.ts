@@ -1,4 +1,4 @@
-import { parseTestSubject, verifyBackup } from '#app/manual/verify.ts';
+import { parseTestSubject, verifyBackup } from '#app/backups/verify.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import {
   type CommonFlags,

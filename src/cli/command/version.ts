@@ -1,5 +1,5 @@
-import { EXIT } from '#app/exit-code.ts';
-import { VERSION } from '#app/version.ts';
+import { EXIT } from '#app/session/exit-code.ts';
+import { VERSION } from '#app/session/version.ts';
 import { outputFlags } from '#cli/args/flags.ts';
 import { defineCommand } from '#cli/define-command.ts';
 

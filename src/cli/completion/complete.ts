@@ -1,4 +1,4 @@
-import { EXIT, type ExitCode } from '#app/exit-code.ts';
+import { EXIT, type ExitCode } from '#app/session/exit-code.ts';
 import { loadCommands } from '#cli/commands.ts';
 import type { Context, FlagParameter, Positional } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';

@@ -1,5 +1,5 @@
-import { readInput } from '#app/load/input.ts';
-import { matchesType } from '#app/query/object-ref.ts';
+import { readInput } from '#app/session/load/input.ts';
+import { matchesType } from '#app/tick/select/object-ref.ts';
 import type { Io } from '#cli/io.ts';
 import { isOfType } from '#core/object/resource.ts';
 import { dnsSubdomainProblem } from '#kubernetes/api/metadata.ts';

@@ -1,4 +1,4 @@
-import type { DeleteDocument, DeletionRow } from '#app/backup-files/delete.ts';
+import type { DeleteDocument, DeletionRow } from '#app/backups/files/delete.ts';
 import { plural } from '#core/text/plural.ts';
 import { sizeText } from '#core/text/size-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';

@@ -1,4 +1,4 @@
-import type { DownloadDocument } from '#app/backup-files/download.ts';
+import type { DownloadDocument } from '#app/backups/files/download.ts';
 import type { Io } from '#cli/io.ts';
 import { sizeText } from '#core/text/size-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';

@@ -1,4 +1,4 @@
-import { VERSION } from '#app/version.ts';
+import { VERSION } from '#app/session/version.ts';
 import type { FindingFormat, ReportRequest } from '#cli/args/report-flag.ts';
 import type { Io } from '#cli/io.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';

@@ -1,5 +1,5 @@
-import type { ImportDocument, ImportRow, WriterRow } from '#app/import/import-document.ts';
-import { muchLargerRow, rowsToRestore } from '#app/import/rows-to-restore.ts';
+import type { ImportDocument, ImportRow, WriterRow } from '#app/backups/import/import-document.ts';
+import { muchLargerRow, rowsToRestore } from '#app/backups/import/rows-to-restore.ts';
 import { isService } from '#backups/api/reference.ts';
 import { isUndoName } from '#backups/restore/undo-backup.ts';
 import { clashingBackups, NO_WRITER, writerText } from '#backups/storage/writers.ts';

@@ -1,6 +1,6 @@
 /** Writes the lines of a container's log to the terminal. They are untrusted, so control characters are escaped. */
 
-import type { LogLine } from '#app/logs/log-printer.ts';
+import type { LogLine } from '#app/health/logs/log-printer.ts';
 import type { Output } from '#cli/io.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 

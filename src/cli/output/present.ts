@@ -1,5 +1,5 @@
-import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/exit-code.ts';
-import { notice, type UseCaseResult } from '#app/result.ts';
+import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/session/exit-code.ts';
+import { notice, type UseCaseResult } from '#app/session/result.ts';
 import type { CommonFlags, listFlags, OutputFormat, tableFlags } from '#cli/args/flags.ts';
 import { DEFAULT_STATE, manifestsOf } from '#cli/args/options.ts';
 import type { FlagValues } from '#cli/define-command.ts';

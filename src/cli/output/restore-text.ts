@@ -1,4 +1,4 @@
-import type { BackupSummary, JudgedSummary, RestoreRow } from '#app/manual/restore/document.ts';
+import type { BackupSummary, JudgedSummary, RestoreRow } from '#app/backups/restore/document.ts';
 import { isService } from '#backups/api/reference.ts';
 import { targetArgument } from '#backups/restore/moved-application.ts';
 import { remarksIn } from '#backups/restore/restore-remarks.ts';

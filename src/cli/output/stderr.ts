@@ -1,5 +1,5 @@
-import { EXIT, EXIT_BY_ERROR, type ExitCode } from '#app/exit-code.ts';
-import type { ClusterRequest } from '#app/ports.ts';
+import { EXIT, EXIT_BY_ERROR, type ExitCode } from '#app/session/exit-code.ts';
+import type { ClusterRequest } from '#app/session/ports.ts';
 import {
   distinctNotices,
   MinutehandError,
@@ -7,7 +7,7 @@ import {
   type Notice,
   notice,
   type UseCaseResult,
-} from '#app/result.ts';
+} from '#app/session/result.ts';
 import type { Io } from '#cli/io.ts';
 import { maskText, newMask } from '#core/mask/mask.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';

@@ -1,4 +1,4 @@
-import { type Notice, notice } from '#app/result.ts';
+import { type Notice, notice } from '#app/session/result.ts';
 
 /** The denials that the roles for tenants prevent, in the words of the API server and of ListUnreadable. */
 const DENIALS: readonly RegExp[] = [

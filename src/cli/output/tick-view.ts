@@ -1,4 +1,4 @@
-import type { ExitCode } from '#app/exit-code.ts';
+import type { ExitCode } from '#app/session/exit-code.ts';
 import { type PlanOptions, plan } from '#app/tick/plan.ts';
 import type { TickResult } from '#app/tick/tick-result.ts';
 import type { CommonFlags, failOnFlags, outputFlags } from '#cli/args/flags.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { unstartedTest } from '#app/health/notify/cluster-test.ts';
 import { compareChats } from '#app/install/chats.ts';
 import { readManifest } from '#app/install/manifest.ts';
 import { testNotices } from '#app/install/test-chats.ts';
-import { unstartedTest } from '#app/notify/cluster-test.ts';
 import { installation } from '#test/support/installation.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 

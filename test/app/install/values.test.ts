@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { readGivenValues } from '#app/install/given-values.ts';
 import { workingRevision } from '#app/install/release.ts';
 import { assertImageIsChosen, firstValues, nextValues, setsPodLogs } from '#app/install/values.ts';
-import { VERSION } from '#app/version.ts';
+import { VERSION } from '#app/session/version.ts';
 
 const FILES = {
   'logs.yaml': 'health: { podLogs: false }',

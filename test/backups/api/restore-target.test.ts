@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { restoreTargetOf } from '#app/manual/order-conflicts.ts';
+import { restoreTargetOf } from '#app/schedules/order-conflicts.ts';
 import { type Application, looseReference } from '#backups/api/reference.ts';
 import { targetOf } from '#backups/api/restore-job.ts';
 import { checkReferences } from '#backups/driver/check.ts';

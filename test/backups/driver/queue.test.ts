@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { assertNoConflictingOrder } from '#app/manual/order-conflicts.ts';
+import { assertNoConflictingOrder } from '#app/schedules/order-conflicts.ts';
 import { readyReasonOf } from '#backups/api/ready-reasons.ts';
 import { verificationOf } from '#backups/restore-test/verification.ts';
 import { keyOf } from '#core/object/key.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { decideLost } from '#app/manual/restore/lost.ts';
+import { decideLost } from '#app/backups/restore/lost.ts';
 import { unresolvedLosses } from '#backups/restore/restore-choice.ts';
 import { keyOf } from '#core/object/key.ts';
 import { BackupCluster, nameOf } from '#test/backups/driver/support/site.ts';

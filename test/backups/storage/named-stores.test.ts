@@ -3,7 +3,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { storageAccess, storageLayout } from '#app/import/destinations.ts';
+import { storageAccess, storageLayout } from '#app/backups/import/destinations.ts';
 import { renderTemplate } from '#backups/driver/templates/template.ts';
 import { USABLE_BUCKET } from '#backups/storage/bucket.ts';
 import { storageKey } from '#backups/storage/check-schedule.ts';

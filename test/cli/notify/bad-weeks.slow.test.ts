@@ -10,7 +10,7 @@ import {
   START,
   simulatedCluster,
   time,
-} from '#test/app/history/cluster.ts';
+} from '#test/app/reconcile/history/cluster.ts';
 import { leaseInMemory } from '#test/support/lease-in-memory.ts';
 
 const TIMEOUT = { timeout: 600_000 };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseConfig } from '#app/config/config.ts';
+import { parseConfig } from '#app/session/config/config.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import { notificationFixture, SINK } from './world.ts';
 

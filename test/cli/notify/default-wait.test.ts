@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { every, HOUR, MINUTE, START, simulatedCluster } from '#test/app/history/cluster.ts';
+import { every, HOUR, MINUTE, START, simulatedCluster } from '#test/app/reconcile/history/cluster.ts';
 import { controllerOf, cronJobOf } from './periodic-jobs.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { HOUR, nativeCronJob, START, simulatedCluster, time } from '#test/app/history/cluster.ts';
+import { HOUR, nativeCronJob, START, simulatedCluster, time } from '#test/app/reconcile/history/cluster.ts';
 
 const MUTE = 'minutehand.dev/mute';
 const withMetadata = (job, metadata) => ({ ...job, metadata: { ...job.metadata, ...metadata } });

@@ -2,7 +2,7 @@
 
 import { keyOf } from '#core/object/key.ts';
 import { controllerReference } from '#core/object/owner.ts';
-import { DAY, HOUR, MINUTE, nativeCronJob, START, time } from '#test/app/history/cluster.ts';
+import { DAY, HOUR, MINUTE, nativeCronJob, START, time } from '#test/app/reconcile/history/cluster.ts';
 
 const END = START + 7 * DAY;
 const RUN_SECONDS = 30;

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { DAY, every, HOUR, MINUTE, START, simulatedCluster } from '#test/app/history/cluster.ts';
+import { DAY, every, HOUR, MINUTE, START, simulatedCluster } from '#test/app/reconcile/history/cluster.ts';
 import { controllerOf, cronJobOf } from './periodic-jobs.ts';
 
 const DAYS = 3;

@@ -10,7 +10,7 @@ import {
   START,
   simulatedCluster,
   time,
-} from '#test/app/history/cluster.ts';
+} from '#test/app/reconcile/history/cluster.ts';
 
 const GAP = 'minutehand.dev/max-success-gap';
 const CHAT = { name: 'chat', type: 'slack', urlEnv: 'HOOK' };

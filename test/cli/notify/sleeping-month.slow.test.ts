@@ -8,7 +8,7 @@ import {
   START,
   simulatedCluster,
   time,
-} from '#test/app/history/cluster.ts';
+} from '#test/app/reconcile/history/cluster.ts';
 import { leaseInMemory } from '#test/support/lease-in-memory.ts';
 import { IS_LONG } from '#test/support/test-length.ts';
 

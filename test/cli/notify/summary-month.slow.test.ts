@@ -1,7 +1,7 @@
 import { glob, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { SummaryDocument } from '#app/notify/send-summary.ts';
+import type { SummaryDocument } from '#app/health/notify/send-summary.ts';
 import { cronJob } from '#test/support/manifests.ts';
 import { notificationFixture, SINK } from './world.ts';
 

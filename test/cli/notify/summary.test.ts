@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { controllerReference } from '#core/object/owner.ts';
+import { createMinutehand, directoryStore, files } from '#index.ts';
 import { cronJob } from '#test/support/manifests.ts';
-// biome-ignore lint/style/noRestrictedImports: the package entry has no subpath import
-import { createMinutehand, directoryStore, files } from '../../../src/index.ts';
 import { broken, healthy, notificationFixture, SINK } from './world.ts';
 
 const CHATS = ['slack', 'teams', 'telegram', 'discord', 'ntfy'];

@@ -5,7 +5,7 @@ import { startReceiver } from '#test/support/receiver.ts';
 import { makeTickDirectory, NOW_FLAG } from './ticking.ts';
 
 /** Modules that should load only if a push is configured. */
-const PUSHERS = ['src/app/sinks/http-sinks.ts', 'src/net/push.ts', 'src/health/render/metrics/'];
+const PUSHERS = ['src/app/health/sinks/http-sinks.ts', 'src/net/push.ts', 'src/health/render/metrics/'];
 
 async function pushersIn(
   more: readonly string[],
@@ -35,7 +35,7 @@ test('a tick without sinks loads no notification modules', async () => {
   const cwd = await makeTickDirectory();
   const args = ['reconcile', '-f', join(cwd, 'in'), '--state', join(cwd, 'state'), '--health', ...NOW_FLAG];
   const urls = await modulesLoadedBy(args, {});
-  expect(urls).toContain('src/app/tick/after-tick.ts');
+  expect(urls).toContain('src/app/reconcile/after-tick.ts');
   expect(urls).not.toContain('/notify/notify.ts');
 });
 

@@ -1,6 +1,6 @@
 import { createRequire } from 'node:module';
 import { describe, expect, test } from 'vitest';
-import { VERSION } from '#app/version.ts';
+import { VERSION } from '#app/session/version.ts';
 import { METRICS } from '#health/render/metrics/definitions.ts';
 import { type Received, startReceiver } from '#test/support/receiver.ts';
 import { freshTick } from './ticking.ts';

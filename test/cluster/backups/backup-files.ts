@@ -7,14 +7,13 @@ import { execa } from 'execa';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { newBackup } from '#backups/api/backup.ts';
 import { BACKUP, JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
+import { clusterStore, createMinutehand } from '#index.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import { create } from '#test/cluster/world/api.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';
 import { deadAddress, startReceiver } from '#test/support/receiver.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-// biome-ignore lint/style/noRestrictedImports: the package entry has no subpath import
-import { clusterStore, createMinutehand } from '../../../src/index.ts';
 import { PATH } from './services.ts';
 import type { Site } from './site.ts';
 

@@ -2,10 +2,9 @@ import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { BACKUP } from '#backups/api/resources.ts';
+import { clusterStore, createMinutehand, type ImportOptions } from '#index.ts';
 import { readAssets } from '#test/cluster/support/assets.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
-// biome-ignore lint/style/noRestrictedImports: the package entry has no subpath import
-import { clusterStore, createMinutehand, type ImportOptions } from '../../../src/index.ts';
 import { defineFileTests } from './backup-files.ts';
 import { locate } from './services.ts';
 import { installSite, type Site } from './site.ts';

@@ -1,4 +1,4 @@
-import { applyChangeSet } from '#app/apply/apply.ts';
+import { applyChangeSet } from '#app/tick/apply/apply.ts';
 import { hasChanges } from '#core/change/change-set.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type ClusterStore, openClusterStore } from '#store/cluster/open-cluster-store.ts';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { VERSION } from '#app/version.ts';
+import { VERSION } from '#app/session/version.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { NEXT_VERSION, testOnSite } from './site.ts';
 

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { VERSION } from '#app/version.ts';
+import { VERSION } from '#app/session/version.ts';
 import { RELEASED } from '#test/cluster/chart-life/release.ts';
 import { OWN_IMAGE, testOnSite } from './site.ts';
 

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
-import { VERSION } from '#app/version.ts';
+import { VERSION } from '#app/session/version.ts';
 import { jsonFacts, missingFacts, NEWEST } from '#test/compatibility/interfaces.ts';
 import { unpackProgram } from '#test/compatibility/program.ts';
 import { calendarSchedule } from '#test/support/calendars.ts';

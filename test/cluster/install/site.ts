@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
-import { VERSION } from '#app/version.ts';
+import { VERSION } from '#app/session/version.ts';
 import { startNode } from '#test/cluster/readme/node.ts';
 import { startApiServer } from '#test/cluster/support/api-server.ts';
 import { missingReason, REQUIRED, readAssets } from '#test/cluster/support/assets.ts';

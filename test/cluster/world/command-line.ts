@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import type { OpenedStore } from '#app/ports.ts';
+import type { OpenedStore } from '#app/session/ports.ts';
 import type { Io } from '#cli/io.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';

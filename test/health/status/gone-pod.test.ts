@@ -8,7 +8,7 @@ import {
   START,
   simulatedCluster,
   time,
-} from '#test/app/history/cluster.ts';
+} from '#test/app/reconcile/history/cluster.ts';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
 
 const SLOT = START + DAY;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
-import { DAY, HOUR, START, simulatedCluster } from '#test/app/history/cluster.ts';
+import { DAY, HOUR, START, simulatedCluster } from '#test/app/reconcile/history/cluster.ts';
 import { memberObjects } from '#test/support/group-members.ts';
 
 const notifications = { sinks: [{ name: 'chat', type: 'slack', urlEnv: 'HOOK' }] };

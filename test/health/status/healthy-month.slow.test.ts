@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { applyChangeSet } from '#app/apply/apply.ts';
+import { applyChangeSet } from '#app/tick/apply/apply.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import { typeId } from '#core/model/observed.ts';
 import { reconcile } from '#core/reconcile/reconcile.ts';

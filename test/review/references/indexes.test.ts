@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { REFERENCE_RULES } from '#app/next-run/reference-rules.ts';
+import { REFERENCE_RULES } from '#app/health/next-run/reference-rules.ts';
 import type { Manifest } from '#core/model/manifest.ts';
 import { mayBeTypoOf } from '#core/text/nearest-name.ts';
 import { peerCounter } from '#review/coverage/reference-indexes.ts';

@@ -1,7 +1,7 @@
 /** Computes the slots of the examples about calendars and clock changes. */
 
 import { expect, test } from 'vitest';
-import { simulatedCluster } from '#test/app/history/cluster.ts';
+import { simulatedCluster } from '#test/app/reconcile/history/cluster.ts';
 import { memberObjects } from '#test/support/group-members.ts';
 import { tableRows } from './page-table.ts';
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseConfig } from '#app/config/config.ts';
+import { parseConfig } from '#app/session/config/config.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 
 test('the reference has a valid example and lists every setting', () => {

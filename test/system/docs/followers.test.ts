@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
-import { DAY, HOUR, MINUTE, START, simulatedCluster, time } from '#test/app/history/cluster.ts';
+import { DAY, HOUR, MINUTE, START, simulatedCluster, time } from '#test/app/reconcile/history/cluster.ts';
 import { memberObjects } from '#test/support/group-members.ts';
 import { tableRows } from './page-table.ts';
 

@@ -1,7 +1,7 @@
 /** Runs `status` on the examples of the page about health. */
 
 import { expect, test } from 'vitest';
-import { every, HOUR, MINUTE, START, simulatedCluster, time } from '#test/app/history/cluster.ts';
+import { every, HOUR, MINUTE, START, simulatedCluster, time } from '#test/app/reconcile/history/cluster.ts';
 import { memberObjects } from '#test/support/group-members.ts';
 import { cronJob, job, list } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';

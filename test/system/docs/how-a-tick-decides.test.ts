@@ -1,7 +1,7 @@
 /** Plays the example at the top of "How a tick decides". */
 
 import { expect, test } from 'vitest';
-import { simulatedCluster, time } from '#test/app/history/cluster.ts';
+import { simulatedCluster, time } from '#test/app/reconcile/history/cluster.ts';
 import { type MemberSketch, memberObjects } from '#test/support/group-members.ts';
 import { tableRows } from './page-table.ts';
 

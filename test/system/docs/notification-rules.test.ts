@@ -1,7 +1,7 @@
 /** Plays the example at the top of the notification rules. */
 
 import { expect, test } from 'vitest';
-import { every, HOUR, MINUTE, START, simulatedCluster, time } from '#test/app/history/cluster.ts';
+import { every, HOUR, MINUTE, START, simulatedCluster, time } from '#test/app/reconcile/history/cluster.ts';
 import { memberObjects } from '#test/support/group-members.ts';
 import { tableRows } from './page-table.ts';
 

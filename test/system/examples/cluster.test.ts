@@ -2,7 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { parseConfig } from '#app/config/config.ts';
+import { parseConfig } from '#app/session/config/config.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { CLUSTER, filesBelow, readDocuments } from './cluster-files.ts';

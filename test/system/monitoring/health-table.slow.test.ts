@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
-import { HOUR, nativeCronJob, START, simulatedCluster } from '#test/app/history/cluster.ts';
+import { HOUR, nativeCronJob, START, simulatedCluster } from '#test/app/reconcile/history/cluster.ts';
 import { findProgram } from '#test/support/find-program.ts';
 import { PUSHGATEWAY, startMetricsServer } from '#test/support/metrics-server.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { applyChangeSet } from '#app/apply/apply.ts';
-import { readSelector } from '#app/config/parsers.ts';
-import { isSelected, type Selection } from '#app/load/select.ts';
+import { readSelector } from '#app/session/config/parsers.ts';
+import { isSelected, type Selection } from '#app/session/load/select.ts';
+import { applyChangeSet } from '#app/tick/apply/apply.ts';
 import { decideTick } from '#app/tick/tick.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import { keyOf } from '#core/object/key.ts';

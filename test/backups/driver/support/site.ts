@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { NO_CONFIG } from '#app/config/config.ts';
-import { NOT_DECLARED } from '#app/load/installation.ts';
-import { readHealth } from '#app/query/read-health.ts';
+import { readHealth } from '#app/health/status/read-health.ts';
+import { NO_CONFIG } from '#app/session/config/config.ts';
+import { NOT_DECLARED } from '#app/session/load/installation.ts';
 import type { ReadMode } from '#app/tick/read-mode.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { keyOf } from '#core/object/key.ts';

@@ -1,4 +1,4 @@
-import { openState } from '#app/notify/state.ts';
+import { openState } from '#app/health/notify/state.ts';
 import { keyOf } from '#core/object/key.ts';
 import { toHealthObservations } from '#health/notify/observation.ts';
 import { planOutbox } from '#health/notify/outbox.ts';

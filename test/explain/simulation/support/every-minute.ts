@@ -1,4 +1,4 @@
-import { applyChangeSet } from '#app/apply/apply.ts';
+import { applyChangeSet } from '#app/tick/apply/apply.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import { type Listing, typeId } from '#core/model/observed.ts';

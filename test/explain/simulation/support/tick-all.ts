@@ -1,4 +1,4 @@
-import { applyChangeSet } from '#app/apply/apply.ts';
+import { applyChangeSet } from '#app/tick/apply/apply.ts';
 import { readForDrivers } from '#app/tick/read-for-drivers.ts';
 import { checkChangeSet } from '#core/change/check.ts';
 import type { Settings } from '#core/kind/kind.ts';

@@ -1,4 +1,4 @@
-import { applyChangeSet } from '#app/apply/apply.ts';
+import { applyChangeSet } from '#app/tick/apply/apply.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { nameProblem } from '#test/fakes/api-server/name-rules.ts';

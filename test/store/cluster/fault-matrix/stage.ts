@@ -1,4 +1,4 @@
-import { applyChangeSet } from '#app/apply/apply.ts';
+import { applyChangeSet } from '#app/tick/apply/apply.ts';
 import { hasChanges } from '#core/change/change-set.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { openOn } from '#test/store/cluster/support.ts';

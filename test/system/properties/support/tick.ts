@@ -1,7 +1,7 @@
-import { NO_CONFIG } from '#app/config/config.ts';
-import { NO_INPUT } from '#app/load/input.ts';
+import { runTick as runProductionTick } from '#app/reconcile/run-tick.ts';
+import { NO_CONFIG } from '#app/session/config/config.ts';
+import { NO_INPUT } from '#app/session/load/input.ts';
 import type { ReadMode } from '#app/tick/read-mode.ts';
-import { runTick as runProductionTick } from '#app/tick/run-tick.ts';
 import { type Tick as DecidedTick, decideTick } from '#app/tick/tick.ts';
 import type { ApplyReport } from '#core/change/applied.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';

@@ -1,4 +1,4 @@
-import { applyChangeSet } from '#app/apply/apply.ts';
+import { applyChangeSet } from '#app/tick/apply/apply.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';

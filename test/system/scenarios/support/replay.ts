@@ -1,4 +1,4 @@
-import type { OpenedStore } from '#app/ports.ts';
+import type { OpenedStore } from '#app/session/ports.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { configKeyOf } from '#core/text/config-key.ts';

@@ -1,4 +1,4 @@
-import { applyChangeSet } from '#app/apply/apply.ts';
+import { applyChangeSet } from '#app/tick/apply/apply.ts';
 import { type DriverReadResults, readForDrivers } from '#app/tick/read-for-drivers.ts';
 import { hasChanges } from '#core/change/change-set.ts';
 import { checkChangeSet } from '#core/change/check.ts';

@@ -1,4 +1,4 @@
-import { obsoleteVersionDiagnostic } from '#app/validate/unknown-kind.ts';
+import { obsoleteVersionDiagnostic } from '#app/session/config/unknown-kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type Listing, type Observed, typeId } from '#core/model/observed.ts';

@@ -1,6 +1,6 @@
 /** A cluster in memory that reports each new run, and whose ticks can be killed at any write. */
 
-import type { OpenedStore } from '#app/ports.ts';
+import type { OpenedStore } from '#app/session/ports.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { controllerOf, controllerReference } from '#core/object/owner.ts';

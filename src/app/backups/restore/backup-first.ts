@@ -1,0 +1,233 @@
+/** Backs up the target of a restore, so that the restore can be undone. */
+
+import { awaitObjects } from '#app/health/status/wait.ts';
+import { lookUp, objectsIn } from '#app/session/load/list.ts';
+import type { Session } from '#app/session/load/session.ts';
+import { notice, rejected } from '#app/session/result.ts';
+import { CHOSEN_BACKUP_ANNOTATION } from '#backups/api/annotations.ts';
+import { orderPhase } from '#backups/api/order-phase.ts';
+import {
+  annotatedParameters,
+  type Parameters,
+  parameterAnnotations,
+  recordedParameters,
+} from '#backups/api/parameters.ts';
+import { isOfSameApplication } from '#backups/api/plan-backups.ts';
+import { isQueueReason, NO_DATABASE, readyReasonOf } from '#backups/api/ready-reasons.ts';
+import { applicationIn } from '#backups/api/reference.ts';
+import { BACKUP, BACKUP_JOB, PLAN } from '#backups/api/resources.ts';
+import { isOpenOrder } from '#backups/restore/open-restores.ts';
+import { type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
+import { undoName } from '#backups/restore/undo-backup.ts';
+import { locationParameters, undoScope, unselectedDatabases } from '#backups/restore/undo-scope.ts';
+import { preconditionOf } from '#core/model/change.ts';
+import { sameValue } from '#core/object/canonical.ts';
+import { compareText, keyOf } from '#core/object/key.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { controllerReference } from '#core/object/owner.ts';
+import { apiVersionOf } from '#core/object/resource.ts';
+import { textAt, textMember } from '#core/object/value-at.ts';
+import { runAnnotations } from '#core/run/marks.ts';
+import { listed } from '#core/text/plural.ts';
+import { shell } from '#core/text/shell-quote.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { HOUR } from '#core/time/units.ts';
+import type { Undo } from './document.ts';
+import type { RestoreOptions, RestoreRequest } from './request.ts';
+
+const DEFAULT_WAIT_SECONDS = HOUR;
+
+function isOfTarget(object: KubeObject, { backup, target }: RestoreRequest): boolean {
+  const { namespace = '', deletionTimestamp } = object.metadata;
+  return namespace === backup.key.namespace && !deletionTimestamp && sameValue(applicationIn(object), target);
+}
+
+/** The Backup's Plan if it is of the target, or else all Plans of the target. Returns the reason if they are unknown. */
+async function plansOfTarget(
+  { store }: Session,
+  request: RestoreRequest,
+): Promise<readonly KubeObject[] | string> {
+  const { backup } = request;
+  const listing = await store.list(PLAN, { namespaces: [backup.key.namespace] });
+  if (listing.state === 'unreadable') return `plans could not be read: ${listing.reason}`;
+  const plans = objectsIn(listing)
+    .filter((one) => isOfTarget(one, request))
+    .sort((a, b) => compareText(a.metadata.name, b.metadata.name));
+  const own = plans.find(({ metadata }) => metadata.name === backup.plan);
+  return own ? [own] : plans;
+}
+
+/** Finds the Plan that takes the undo Backup. Returns the reason if there is none. */
+export async function findTargetPlan(
+  session: Session,
+  request: RestoreRequest,
+): Promise<KubeObject | string> {
+  const { kind, name } = request.target;
+  const plans = await plansOfTarget(session, request);
+  if (typeof plans === 'string') return plans;
+  return plans[0] ?? `${kind} ${name} has no Plan, so it cannot be backed up first`;
+}
+
+/** Whether the targets are backed up by default. Plans that cannot be read may exist, so they count. */
+export async function backsUpByDefault(
+  session: Session,
+  requests: readonly RestoreRequest[],
+): Promise<boolean> {
+  if (session.ref.kind !== 'cluster') return false;
+  for (const request of requests) {
+    const plans = await plansOfTarget(session, request);
+    if (typeof plans === 'string' || plans.length > 0) return true;
+  }
+  for (const { target } of requests)
+    session.notices.push(
+      notice(`${target.kind} ${target.name} has no Plan, so no undo Backup is taken`, 'warning'),
+    );
+  return false;
+}
+
+/** Without its Plan, a Backup is restored to the place that it has recorded. */
+function parametersOf({ backup }: RestoreRequest, plan: KubeObject, overrides: Parameters = {}): Parameters {
+  const usesRecord = plan.metadata.name !== backup.plan && isOfSameApplication(plan, backup.object);
+  return { ...(usesRecord && locationParameters(recordedParameters(backup.object))), ...overrides };
+}
+
+function undoJob(
+  plan: KubeObject,
+  { backup, target }: RestoreRequest,
+  parameters: Parameters,
+  now: Instant,
+): KubeObject {
+  const { name } = plan.metadata;
+  return {
+    apiVersion: apiVersionOf(BACKUP_JOB),
+    kind: BACKUP_JOB.kind,
+    metadata: {
+      name: undoName(name, now),
+      namespace: backup.key.namespace,
+      annotations: {
+        ...runAnnotations(plan, undefined),
+        ...parameterAnnotations(locationParameters(parameters)),
+        [CHOSEN_BACKUP_ANNOTATION]: backup.key.name,
+      },
+      // The Plan does not control it, so that its result neither raises nor ends an alert.
+      ownerReferences: [{ ...controllerReference(plan), controller: false }],
+    },
+    spec: {
+      planRef: { name },
+      applicationRef: { ...target },
+      backupClassName: textMember(plan.spec, 'backupClassName') ?? '',
+    },
+  };
+}
+
+/** `pod Succeeded` would read as the end of the restore. */
+function beforeRestore(phase: string): string {
+  return phase.replace('pod Succeeded', 'backed up, but nothing is restored yet');
+}
+
+/** Shows the progress even if the user does not wait for the restore. */
+function awaitBackupJobs(
+  session: Session,
+  jobs: readonly KubeObject[],
+  { waitSeconds }: RestoreOptions,
+): Promise<readonly KubeObject[]> {
+  const options = { ...session.options, waitSeconds: waitSeconds || DEFAULT_WAIT_SECONDS };
+  return awaitObjects(
+    { ...session, options },
+    BACKUP_JOB,
+    jobs,
+    options.waitSeconds,
+    isOpenOrder,
+    beforeRestore,
+  );
+}
+
+/** A slot may have come during the undo Backup, and its backup would block the restore. */
+async function awaitOtherBackups(
+  session: Session,
+  request: RestoreRequest,
+  options: RestoreOptions,
+): Promise<void> {
+  const listing = await session.store.list(BACKUP_JOB, {
+    namespaces: [request.backup.key.namespace],
+    reduce: (page) => page.filter(isOpenOrder),
+  });
+  const others = objectsIn(listing).filter(
+    (one) => isOfTarget(one, request) && !isQueueReason(readyReasonOf(one)),
+  );
+  await awaitBackupJobs(session, others, options);
+}
+
+/** Throws unless the BackupJob has left a Ready Backup. */
+async function backupOf(session: Session, job: KubeObject): Promise<RestorePoint> {
+  const { name, namespace } = keyOf(job);
+  if (isOpenOrder(job)) {
+    const cause = session.ports.isStopped() ? 'the command was interrupted' : 'the time of --wait is up';
+    const cancel = shell`kubectl delete backupjob ${name} -n ${namespace}`;
+    throw rejected(`${cause}, and BackupJob ${name} is not finished; wait for it, or run ${cancel}`);
+  }
+  if (orderPhase(job) === 'failed')
+    throw rejected(`BackupJob ${name} failed: ${textMember(job.status, 'message') ?? 'it gives no cause'}`);
+  const read = await lookUp(session, {
+    type: BACKUP,
+    namespace,
+    name: textAt(job.status, 'backupRef', 'name') ?? name,
+  });
+  const backup = read.state === 'found' ? restorePointOf(read.object) : undefined;
+  if (backup?.phase !== 'Ready') throw rejected(`BackupJob ${name} succeeded, but no Ready Backup was found`);
+  return backup;
+}
+
+function describeUndo(
+  { notices }: Session,
+  source: RestorePoint,
+  undo: RestorePoint,
+  parameters: Parameters,
+): Undo {
+  const { name } = undo.key;
+  const { restores, lacking, excluded } = undoScope(source, undo, parameters);
+  if (excluded.length > 0)
+    throw rejected(`Backup ${name} leaves out ${listed(excluded)}, which the restore would overwrite`);
+  const { missing = [], stale = [] } = undo.contents ?? {};
+  for (const gap of [...missing, ...stale]) notices.push(notice(`Backup ${name}: ${gap}`, 'warning'));
+  return { state: 'taken', backup: name, restores, lacking };
+}
+
+function assertNothingIsOverlooked(
+  { backup }: RestoreRequest,
+  plan: KubeObject,
+  parameters: Parameters,
+): void {
+  const { name } = plan.metadata;
+  const selection = annotatedParameters(plan)['databases'] ?? recordedParameters(backup.object)['databases'];
+  const unselected = unselectedDatabases(backup, selection, parameters);
+  if (unselected.length > 0)
+    throw rejected(
+      `Plan ${name} leaves out ${listed(unselected)}, which the restore would overwrite if the server has it`,
+    );
+}
+
+/** Takes the undo Backup, and throws if the restore could not be undone with it. */
+export async function backUpTarget(
+  session: Session,
+  request: RestoreRequest,
+  plan: KubeObject,
+  options: RestoreOptions,
+): Promise<{ undo: Undo; backup?: RestorePoint }> {
+  const { store, now } = session;
+  const parameters = parametersOf(request, plan, options.parameters);
+  const created = undoJob(plan, request, parameters, now);
+  const written = options.dryRun === 'client' ? undefined : await store.create(BACKUP_JOB, created);
+  if (written?.ok === false) throw rejected(`the BackupJob was not created: ${written.failure.message}`);
+  if (options.dryRun !== undefined) return { undo: { state: 'planned' } };
+
+  const [job = created] = await awaitBackupJobs(session, [created], options);
+  const isEmpty = readyReasonOf(job) === NO_DATABASE;
+  // Its failed Job would otherwise stay for days, and raise the cluster's own alerts.
+  if (isEmpty) await store.delete(BACKUP_JOB, keyOf(job), preconditionOf(job));
+  if (isEmpty) assertNothingIsOverlooked(request, plan, parameters);
+  const backup = isEmpty ? undefined : await backupOf(session, job);
+  if (!options.despiteRunning) await awaitOtherBackups(session, request, options);
+  if (backup === undefined) return { undo: { state: 'not-needed' } };
+  return { undo: describeUndo(session, request.backup, backup, parameters), backup };
+}

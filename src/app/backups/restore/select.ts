@@ -1,0 +1,249 @@
+/** Turns the arguments of `restore` into one selection for each Plan or named Backup. */
+
+import { findReadyBackup, importAdvice } from '#app/backups/find-backup.ts';
+import { withVerdicts } from '#app/health/status/backup-verdicts.ts';
+import { hasGaps, inNamespacesOf, listTypes, objectsIn } from '#app/session/load/list.ts';
+import { isSelected } from '#app/session/load/select.ts';
+import type { Session } from '#app/session/load/session.ts';
+import { didYouMean, invalidOptions, MinutehandError, notice } from '#app/session/result.ts';
+import { checkContextNamespace, preferContextNamespace } from '#app/tick/select/context-namespace.ts';
+import { ambiguousName, kindAndName, matchesType } from '#app/tick/select/object-ref.ts';
+import { isOfSameApplication, knownBackupsOf } from '#backups/api/plan-backups.ts';
+import { applicationIn } from '#backups/api/reference.ts';
+import { BACKUP, PLAN, RESTORE_JOB } from '#backups/api/resources.ts';
+import { newerTwinBackup } from '#backups/restore/newer-twin.ts';
+import {
+  type ChoiceFilter,
+  chooseBackup,
+  type RestoreChoice,
+  unresolvedLosses,
+} from '#backups/restore/restore-choice.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
+import { unknownEarlierBackups } from '#backups/storage/earlier-backups.ts';
+import type { DriverInput } from '#core/kind/driver.ts';
+import { type Referents, referentsOf } from '#core/model/referents.ts';
+import { canonicalJson } from '#core/object/canonical.ts';
+import { compareText, keyOf, keyText } from '#core/object/key.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { shell } from '#core/text/shell-quote.ts';
+import { formatInstant } from '#core/time/instant.ts';
+import { decideLost, type Skip } from './lost.ts';
+import type { Doubt } from './lost-doubts.ts';
+
+/**
+ * References of the form `plan/NAME` or `backup/NAME`, or all Plans, or those that still need a restore after a rebuild.
+ * A named Backup replaces the choice for its Plan.
+ */
+export type RestoreSubjects =
+  | readonly string[]
+  | { readonly all: true; readonly backups?: readonly string[] | undefined }
+  | { readonly lost: true; readonly backups?: readonly string[] | undefined };
+
+export interface Subjects {
+  readonly plans: readonly string[] | 'all' | 'lost';
+  readonly backups: readonly string[];
+}
+
+export interface Selected extends RestoreChoice {
+  readonly namespace: string;
+  readonly plan: string | undefined;
+  /** Why no Backup can be chosen. */
+  readonly problem?: string;
+  readonly skip?: Skip;
+  readonly doubt?: Doubt;
+  readonly earlierDoubt?: Doubt | undefined;
+  /** The user has named the Backup. */
+  readonly isNamed?: boolean;
+  /** `lost` has selected the application, so it is restored only if its undo Backup shows a loss. */
+  readonly isPresumedLost?: boolean;
+  readonly showsLoss?: boolean;
+  /** A good Backup of the same data in another store. */
+  readonly newer?: RestorePoint | undefined;
+}
+
+export function parseSubjects(given: RestoreSubjects): Subjects {
+  if ('all' in given) return { plans: 'all', backups: [...new Set(given.backups)] };
+  if ('lost' in given) return { plans: 'lost', backups: [...new Set(given.backups)] };
+  const plans = new Set<string>();
+  const backups = new Set<string>();
+  for (const text of given) {
+    const [kind, name] = kindAndName(text);
+    if (matchesType(kind, PLAN)) plans.add(name);
+    else if (matchesType(kind, BACKUP)) backups.add(name);
+    else throw invalidOptions(`"${text}" cannot be restored: use plan/NAME or backup/NAME`);
+  }
+  return { plans: [...plans], backups: [...backups] };
+}
+
+function planNamed(session: Session, plans: readonly KubeObject[], name: string): KubeObject {
+  const named = plans.filter(({ metadata }) => metadata.name === name);
+  const matches = preferContextNamespace(
+    session,
+    named.map((plan) => ({ key: keyOf(plan), plan })),
+  );
+  const [match] = matches;
+  if (match === undefined) {
+    const hint = didYouMean(
+      name,
+      plans.map(({ metadata }) => metadata.name),
+    );
+    const advice =
+      hint ||
+      `; check the namespace, or name a Backup as backup/NAME; ${importAdvice(session.options.namespace)}`;
+    throw new MinutehandError('NotFound', `no Plan named ${name} was found${advice}`);
+  }
+  if (matches.length > 1) throw ambiguousName(matches, 'Plans');
+  return match.plan;
+}
+
+async function findPlans(session: Session, names: Subjects['plans']): Promise<readonly KubeObject[]> {
+  if (typeof names !== 'string' && names.length === 0) return [];
+  const listing = await session.store.list(PLAN);
+  if (listing.state === 'unreadable')
+    throw new MinutehandError('Unavailable', `plans could not be read: ${listing.reason}`);
+  const plans = objectsIn(listing).filter((one) => isSelected(one, session.selection));
+  if (typeof names !== 'string') return names.map((name) => planNamed(session, plans, name));
+  if (hasGaps(listing))
+    throw new MinutehandError(
+      'Unavailable',
+      'some Plans could not be read; name the Plans, or use `namespace`',
+    );
+  if (plans.length === 0) throw new MinutehandError('NotFound', 'no Plan was found; apply your Plans first');
+  return plans.sort((a, b) => compareText(keyText(keyOf(a)), keyText(keyOf(b))));
+}
+
+const NO_CHOICE: RestoreChoice = { backup: undefined, candidates: [], passedOver: [] };
+
+function noBackupText(
+  { passedOver }: RestoreChoice,
+  namespace: string,
+  { before, writer, database }: ChoiceFilter,
+): string {
+  if (passedOver.length > 0)
+    return 'no Backup is fit to restore; to use a Ready one anyway, name it as backup/NAME';
+  const ofWriter = writer === undefined ? '' : ` of the writer ${writer}`;
+  const withDatabase = database === undefined ? '' : ` with the database ${database}`;
+  const fromBefore = before === undefined ? '' : ` from before ${formatInstant(before)}`;
+  const command = shell`minutehand import backups -n ${namespace}`;
+  return `it has no Backup${ofWriter}${withDatabase}${fromBefore}; to look for more in the storage, run ${command}`;
+}
+
+function readProblem(referents: Referents, namespace: string): string | undefined {
+  for (const type of [BACKUP, RESTORE_JOB]) {
+    const listed = referents.inNamespace(type, namespace);
+    if (listed.state !== 'read') return `${type.plural} could not be read: ${listed.reason}`;
+  }
+  return undefined;
+}
+
+export function selectForPlan(
+  plan: KubeObject,
+  { settings, now }: Session,
+  referents: Referents,
+  filter: ChoiceFilter,
+): Selected {
+  const { namespace = '', name } = plan.metadata;
+  const subject = { namespace, plan: name };
+  const unread = readProblem(referents, namespace);
+  if (unread !== undefined) return { ...subject, ...NO_CHOICE, problem: unread };
+  if (unknownEarlierBackups(plan, knownBackupsOf(referents, namespace, name))) {
+    const command = shell`minutehand import backups -n ${namespace}`;
+    const problem = `its storage has earlier Backups that this cluster does not know; first run ${command}`;
+    return { ...subject, ...NO_CHOICE, problem };
+  }
+  const input = { referents, settings, now };
+  const choice = chooseBackup(plan, input, filter);
+  const best = choice.backup ?? choice.candidates[0]?.backup;
+  if (best) return { ...subject, ...choice, newer: newerTwinBackup(plan, best, input, filter) };
+  return { ...subject, ...choice, problem: noBackupText(choice, namespace, filter) };
+}
+
+/** Marks a selection of `all`, or skips one of `lost`. That includes a named Backup, so that a repeat is harmless. */
+function withLoss(
+  selected: Selected,
+  plans: readonly KubeObject[],
+  scope: Subjects['plans'],
+  input: Omit<DriverInput, 'observed'>,
+  filter: ChoiceFilter,
+): Selected {
+  if (typeof scope !== 'string') return selected;
+  const { namespace, plan: name, backup } = selected;
+  const plan = plans
+    .filter(({ metadata }) => (metadata.namespace ?? '') === namespace && metadata.name === name)
+    .find((one) => backup === undefined || isOfSameApplication(one, backup.object));
+  const problem = plan
+    ? readProblem(input.referents, namespace)
+    : `Backup ${backup?.key.name} has no Plan; restore it without \`lost\``;
+  if (problem !== undefined && scope === 'lost') return { ...selected, problem };
+  if (problem !== undefined || plan === undefined) return selected;
+  const { skip, doubt, earlierDoubt } = scope === 'lost' ? decideLost(plan, selected, input, filter) : {};
+  if (doubt) return { namespace, plan: name, ...NO_CHOICE, doubt };
+  if (skip) return { namespace, plan: name, ...NO_CHOICE, skip };
+  if (selected.problem !== undefined) return selected;
+  const isPresumedLost = scope === 'lost';
+  return { ...selected, isPresumedLost, earlierDoubt, showsLoss: unresolvedLosses(plan, input).length > 0 };
+}
+
+function applicationId(object: KubeObject): string {
+  return canonicalJson([object.metadata.namespace, applicationIn(object)]);
+}
+
+/** Two restores must not write to one application at once, so a person chooses between them. */
+function withOnePerApplication(all: readonly Selected[]): readonly Selected[] {
+  const groups = Map.groupBy(all, (one) => (one.backup ? applicationId(one.backup.object) : one));
+  return [...groups.values()].flatMap((group) => {
+    if (group.length === 1) return group;
+    const backups = group.flatMap(({ backup }) => backup ?? []);
+    const candidates = backups.map((backup) => ({
+      backup,
+      reason: `overwrites ${backup.application.kind} ${backup.application.name}, which takes one restore at a time`,
+    }));
+    return [{ ...(group[0] as Selected), ...NO_CHOICE, newer: undefined, candidates }];
+  });
+}
+
+/** Warns if a named Backup may lack data. `prepareRestore` reports missing files and failed tests. */
+async function warnOfVerdicts(session: Session, named: readonly RestorePoint[]): Promise<void> {
+  if (named.length === 0) return;
+  const { settings, now, notices } = session;
+  const keys = named.map(({ key }) => key);
+  const referents = referentsOf(
+    await listTypes(session, [PLAN, BACKUP, RESTORE_JOB], () => inNamespacesOf(keys)),
+  );
+  const found = keys.map(({ namespace, name }) => referents.find(BACKUP, namespace, name));
+  const current = found.flatMap((one) => (one.state === 'found' ? restorePointOf(one.object) : []));
+  for (const { key, verdict, objection } of withVerdicts(current, { referents, settings, now }))
+    if (verdict === 'after-loss' || verdict === 'after-rebuild' || verdict === 'half-restored')
+      notices.push(notice(`${key.name} ${objection}`, 'warning'));
+}
+
+export async function selectBackups(
+  session: Session,
+  subjects: Subjects,
+  filter: ChoiceFilter,
+): Promise<readonly Selected[]> {
+  const named: Selected[] = [];
+  const settled = new Set<string>();
+  for (const name of subjects.backups) {
+    const backup = await findReadyBackup(session, name);
+    named.push({ ...NO_CHOICE, namespace: backup.key.namespace, plan: backup.plan, backup, isNamed: true });
+    settled.add(applicationId(backup.object));
+  }
+  const namedBackups = named.flatMap(({ backup }) => backup ?? []);
+  const allPlans = await findPlans(session, subjects.plans);
+  const namedPlans = typeof subjects.plans === 'string' ? [] : allPlans;
+  checkContextNamespace(session, [...namedBackups.map(({ key }) => key), ...namedPlans.map(keyOf)]);
+  await warnOfVerdicts(session, namedBackups);
+  const plans = allPlans.filter((plan) => !settled.has(applicationId(plan)));
+  const types = allPlans.length === 0 ? [] : [PLAN, BACKUP, RESTORE_JOB];
+  const referents = referentsOf(await listTypes(session, types, () => inNamespacesOf(allPlans.map(keyOf))));
+  const chosen = plans.map((plan) => selectForPlan(plan, session, referents, filter));
+  const hasBackup = ({ metadata }: KubeObject): boolean =>
+    knownBackupsOf(referents, metadata.namespace ?? '', metadata.name).length > 0;
+  // After a failed import, `lost` would skip every Plan and succeed. Each reports its missing Backups instead.
+  if (named.length === 0 && !plans.some(hasBackup)) return chosen;
+  const input = { referents, settings: session.settings, now: session.now };
+  const judged = [...named, ...chosen].map((one) => withLoss(one, allPlans, subjects.plans, input, filter));
+  return withOnePerApplication(judged);
+}

@@ -1,0 +1,71 @@
+import { expectsHistory, historyState } from '#app/session/history/command-history.ts';
+import { installerIn } from '#app/session/load/install-advice.ts';
+import type { Call, Loaded } from '#app/session/load/session.ts';
+import type { CommonOptions, Optional } from '#app/session/options.ts';
+import type { UseCaseResult } from '#app/session/result.ts';
+import { scheduleOnlyTickOptions, withAllSchedules } from '#app/tick/select/find-schedule.ts';
+import { type EvaluateOptions, resultStatusOfReads } from '#app/tick/tick.ts';
+import { expressionsText } from '#core/forecast/entries.ts';
+import { keyId } from '#core/object/key.ts';
+import { type HealthReport, toStatusDocument } from '#health/status/status-document.ts';
+import type { StatusDocument } from '#health/status/status-schema.ts';
+import { readHealth } from './read-health.ts';
+
+export type StatusOptions = CommonOptions &
+  Optional<{
+    /** `KIND/NAME`. Default: all schedules. */
+    schedule: string;
+    /** Lists every recorded slot instead of the last ten, and takes slots from the existing runs if none is recorded. */
+    history: boolean;
+  }>;
+
+export interface StatusResult extends UseCaseResult<StatusDocument>, HealthReport {
+  readonly expectsHistory: boolean;
+}
+
+/** Reports the health of every schedule, worst first. */
+export function status(call: Call<StatusOptions>): Promise<StatusResult> {
+  const { ref, options } = call;
+  const overrides = (loaded: Loaded): EvaluateOptions => ({
+    ...scheduleOnlyTickOptions(loaded),
+    reading: options.history ? 'history' : 'health',
+  });
+  return withAllSchedules(
+    { ...call, overrides, readsHistory: true, scope: 'all' },
+    async (evaluation, changeSet) => {
+      const { tick, now, failedReads } = evaluation;
+      const reading = await readHealth(evaluation, tick, changeSet, {
+        startsHistory: options.history,
+        logs: {},
+      });
+      const { rows } = reading;
+      const listed = new Set(rows.map(({ key }) => keyId(key)));
+      // A row already gives the reason for its schedule.
+      const diagnostics = changeSet.diagnostics.filter(
+        ({ object, code }) => code !== 'KindAbsent' && !(object && listed.has(keyId(object))),
+      );
+      const complete =
+        !failedReads &&
+        !diagnostics.some(({ code }) => code === 'ForecastUnreadable' || code === 'NamespaceFallback');
+      const health = {
+        rows,
+        now,
+        complete,
+        source: ref.kind === 'cluster' ? evaluation.store.description : undefined,
+        expressions: new Map(
+          [...listed].map((id) => [id, expressionsText(tick.reconciliation.entries.get(id))]),
+        ),
+        history: historyState(evaluation, rows),
+        isWhole: options.history,
+        installer: installerIn(evaluation.installation),
+      };
+      return {
+        ...health,
+        expectsHistory: expectsHistory(evaluation),
+        status: resultStatusOfReads(evaluation),
+        diagnostics: [...diagnostics, ...reading.diagnostics],
+        document: () => toStatusDocument(health),
+      };
+    },
+  );
+}

@@ -1,0 +1,244 @@
+import {
+  fromCollected,
+  kindsNeededForCoverage,
+  listCoverageObjects,
+  listRuns,
+  observeManifests,
+  unreadableDataErrors,
+  unreadableRecordNotes,
+} from '#app/health/next-run/coverage-objects.ts';
+import { declaredNextRuns, mergeProblems } from '#app/health/next-run/declared-next-runs.ts';
+import { schedulerOf } from '#app/health/next-run/read-scheduler.ts';
+import { checkReferences } from '#app/health/next-run/reference-check.ts';
+import { type HealthReadResult, readHealth } from '#app/health/status/read-health.ts';
+import { readSettings } from '#app/session/config/settings.ts';
+import type { RepositorySource } from '#app/session/load/manifest-source.ts';
+import {
+  buildErrors,
+  distinctDiagnostics,
+  renderRepositories,
+  toSource,
+} from '#app/session/load/repository.ts';
+import { isSelected } from '#app/session/load/select.ts';
+import { resolveNow, type Session, type StoreRef, withSession } from '#app/session/load/session.ts';
+import type { CommonOptions } from '#app/session/options.ts';
+import type { Ports } from '#app/session/ports.ts';
+import { distinctNotices, invalidOptions, type UseCaseResult } from '#app/session/result.ts';
+import { scheduleOnlyTickOptions } from '#app/tick/select/find-schedule.ts';
+import { type Evaluation, evaluate, type Tick } from '#app/tick/tick.ts';
+import { type AnyEntry, decidedEntries } from '#core/forecast/entries.ts';
+import { dataTypesOf } from '#core/kind/backup-rules.ts';
+import { keyFindings } from '#core/kind/key-findings.ts';
+import { knownTypes } from '#core/kind/types-of.ts';
+import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
+import { type Observed, objectsOf } from '#core/model/observed.ts';
+import { toUnresolved, type UnresolvedInput } from '#core/model/unresolved.ts';
+import type { SourcedObject } from '#core/object/object.ts';
+import { diagnosticOf } from '#core/reconcile/reconcile.ts';
+import type { Instant } from '#core/time/instant.ts';
+import type { StartProblems } from '#health/next-run/next-run.ts';
+import { CRON_JOB } from '#review/coverage/annotations.ts';
+import { assessCoverage } from '#review/coverage/assess.ts';
+import type { CoverageReport } from '#review/coverage/coverage.ts';
+import { toCoverageDocument } from '#review/coverage/coverage-document.ts';
+import type { CoverageDocument } from '#review/coverage/coverage-schema.ts';
+import { WORKLOAD_TYPES } from '#review/coverage/inventory.ts';
+import { whyUnread } from '#review/coverage/links.ts';
+import { type GapMeter, longestGapFinder } from '#review/coverage/longest-gap.ts';
+import { unevaluatedIn } from '#review/repository/unrendered/unevaluated.ts';
+
+export interface CoverageResult extends UseCaseResult<CoverageDocument>, CoverageReport {}
+
+/** The objects of a rendered cluster or overlay, which are used instead of listing a store. */
+interface Rendered {
+  readonly objects: readonly SourcedObject[];
+  readonly unresolved: readonly UnresolvedInput[];
+  readonly gapOf: GapMeter;
+}
+
+function toResult(report: CoverageReport, diagnostics: readonly Diagnostic[]): CoverageResult {
+  const failedReads = diagnostics.some(isError);
+  const whole = { ...report, complete: report.complete && !failedReads && report.unresolved.length === 0 };
+  const failure = report.rows.length === 0 ? 'failed' : 'partial';
+  return {
+    ...whole,
+    status: failedReads ? failure : 'complete',
+    failedReads,
+    diagnostics,
+    document: () => toCoverageDocument(whole),
+  };
+}
+
+/** A K8up Schedule also runs checks and prunes, whose successes are not backups. */
+function withBackupTriggers(entry: AnyEntry): AnyEntry {
+  const wanted = entry.kind.backups?.trigger;
+  if (entry.decision !== undefined || wanted === undefined) return entry;
+  return { ...entry, triggers: entry.triggers.filter(({ name }) => name === wanted) };
+}
+
+function backupHealth(evaluation: Evaluation): Promise<HealthReadResult> {
+  const { tick, changeSet } = evaluation;
+  const entries = new Map(
+    [...tick.reconciliation.entries].map(([id, entry]) => [id, withBackupTriggers(entry)]),
+  );
+  return readHealth(evaluation, { ...tick, reconciliation: { ...tick.reconciliation, entries } }, changeSet);
+}
+
+function annotationWarnings(
+  observed: Observed,
+  { selection, forecastKinds }: Session,
+): readonly Diagnostic[] {
+  return dataTypesOf(forecastKinds)
+    .flatMap((type) => objectsOf(observed, type))
+    .filter(({ object }) => isSelected(object, selection))
+    .flatMap((source) => keyFindings(source.object).map((finding) => diagnosticOf(source, finding)));
+}
+
+function unrenderedFiles({
+  input: { texts = [], objects },
+  ...session
+}: Session): readonly UnresolvedInput[] {
+  return unevaluatedIn({ texts, objects }, knownTypes(session));
+}
+
+async function declaredProblems(session: Session, tick: Tick, rendered?: Rendered): Promise<StartProblems> {
+  const { input, now, ports, installation } = session;
+  const references = checkReferences(input, session);
+  const ofRuns = await declaredNextRuns(decidedEntries(tick.reconciliation), {
+    ...tick,
+    now,
+    references,
+    drivers: ports.drivers,
+    scheduler: schedulerOf(installation),
+    objects: rendered?.objects ?? input.objects,
+  });
+  return mergeProblems(ofRuns, references.podProblems());
+}
+
+async function assessSession(session: Session, rendered?: Rendered): Promise<CoverageResult> {
+  const { ports, store, now, forecastKinds: forecasts, selection } = session;
+  const isLive = session.origin === 'cluster';
+  const kinds = [...ports.kinds, ...forecasts];
+  // Read all schedules: -n and -l select volumes and databases, whose backups may have other labels or namespaces.
+  const evaluation = await evaluate(session, {
+    ...scheduleOnlyTickOptions(session),
+    reading: 'health',
+    forecasts,
+    selection: {},
+  });
+  const { tick, changeSet } = evaluation;
+  const listed = rendered
+    ? []
+    : await listCoverageObjects(store, kinds, new Map(), [CRON_JOB, ...(isLive ? [] : WORKLOAD_TYPES)]);
+  const runs = isLive ? await listRuns(store, kinds, new Map(listed)) : new Map();
+  const health = isLive ? await backupHealth(evaluation) : undefined;
+  const observed = new Map([
+    ...observeManifests(rendered?.objects ?? session.input.objects, kinds),
+    ...listed,
+    ...runs,
+  ]);
+  const startProblems = health?.startProblems ?? (await declaredProblems(session, tick, rendered));
+  const coverage = assessCoverage(
+    {
+      kinds,
+      observed,
+      entries: tick.reconciliation.entries,
+      schedules: changeSet.schedules,
+      health: health?.rows,
+      startProblems,
+      unresolved: rendered?.unresolved ?? unrenderedFiles(session),
+      isLive,
+      now,
+      isSelected: (object) => isSelected(object, selection),
+    },
+    rendered?.gapOf,
+  );
+  const complete = (selection.namespaces ?? [undefined]).every((namespace) =>
+    dataTypesOf(kinds).every((type) => whyUnread(observed, type, namespace) === undefined),
+  );
+  const unreadLists = tick.diagnostics.filter(({ code }) => code === 'ForecastUnreadable');
+  // For a rendered repository, omit input problems: the rows already show those that affect backups.
+  const inputProblems = rendered ? [] : session.input.diagnostics;
+  return toResult({ ...coverage, now, isLive, complete }, [
+    ...inputProblems,
+    ...unreadLists,
+    ...unreadableDataErrors(observed, kinds),
+    ...(health?.diagnostics ?? []),
+    ...unreadableRecordNotes(runs),
+    ...annotationWarnings(observed, session),
+  ]);
+}
+
+/** Assesses each cluster or overlay by itself, and lists them together. */
+async function assessRepository(
+  ports: Ports,
+  source: RepositorySource,
+  options: CommonOptions,
+): Promise<CoverageResult> {
+  const settings = await readSettings(ports, options, 'manifests');
+  const collect = kindsNeededForCoverage([...ports.kinds, ...settings.forecastKinds]);
+  const [repository] = await renderRepositories(ports, source, { ...settings, collect }, options);
+  const { targets = [], unreached = [], isOpenEnded = false } = repository ?? {};
+  const now: Instant = resolveNow(ports, options);
+  const gapOf = longestGapFinder(now);
+  const results: (readonly [string, CoverageResult])[] = [];
+  for (const target of targets) {
+    const store = { kind: 'directory', manifests: toSource(target, [], true) } as const;
+    const call = { ports, ref: store, options: { ...options, now: new Date(now * 1000) } };
+    const rendered = {
+      objects: target.collected().map(fromCollected),
+      unresolved: target.unresolved,
+      gapOf,
+    };
+    results.push([target.name, await withSession(call, (session) => assessSession(session, rendered))]);
+  }
+  const joined = <T>(pick: (result: CoverageResult) => readonly T[]): T[] =>
+    results.flatMap(([target, result]) =>
+      pick(result).map((one) => (targets.length > 1 ? { ...one, target } : one)),
+    );
+  const report = {
+    rows: joined(({ rows }) => rows),
+    missingSources: joined(({ missingSources }) => missingSources),
+    unresolved: [
+      ...joined(({ unresolved }) => unresolved),
+      ...(isOpenEnded ? unreached.map(toUnresolved) : []),
+    ],
+    complete: results.every(([, { complete }]) => complete),
+  };
+  const notes = report.unresolved.map(
+    ({ file, line, message }): Diagnostic => ({
+      code: 'Unresolved',
+      severity: 'note',
+      place: { file, line, column: 1 },
+      what: message,
+    }),
+  );
+  const result = toResult(
+    { ...report, now, isLive: false },
+    distinctDiagnostics([
+      ...targets.flatMap(({ unresolved }) => buildErrors(unresolved)),
+      ...results.flatMap(([, { diagnostics }]) => diagnostics),
+      ...(options.verbose ? notes : []),
+    ]),
+  );
+  return {
+    ...result,
+    notices: distinctNotices([
+      ...results.map(([, one]) => one).filter(({ rows }) => rows.length > 0),
+      result,
+    ]),
+  };
+}
+
+/** Lists the claims, claim templates and databases with their backups, worst first. */
+export async function coverage(
+  ports: Ports,
+  store: StoreRef,
+  options: CommonOptions,
+): Promise<CoverageResult> {
+  if (store.kind === 'capture')
+    throw invalidOptions('a capture does not include all data: use manifests or a cluster');
+  if (store.kind === 'directory' && store.manifests.kind === 'repository')
+    return assessRepository(ports, store.manifests, options);
+  return withSession({ ports, ref: store, options }, assessSession);
+}
