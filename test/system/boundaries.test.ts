@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from 'node:fs';
+import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 
@@ -61,6 +61,7 @@ const EXCEPTIONS = {
 
 /** Within these layers, a directory may import only the directories to its left. */
 const ORDER = {
+  '#app/': 'session tick health reconcile schedules backups review explain install',
   '#review/diff/': 'compare guards documents',
   '#core/':
     'text time object mask slot model run kind checks change decide forecast reconcile read-plan manual capture',
@@ -102,6 +103,10 @@ test('every import in src/ follows the rules', () => {
   expect(imports.filter((pair) => !isAllowed(...pair)).map((pair) => pair.join(' imports '))).toEqual([]);
 });
 
+test('the order of app names all of its directories', () => {
+  expect(readdirSync('src/app').sort()).toEqual(ORDER['#app/'].split(' ').sort());
+});
+
 test.each([
   ['#core/slot/a.ts', 'luxon'],
   ['#core/slot/a.ts', '#core/decide/b.ts'],
@@ -124,6 +129,8 @@ test.each([
   ['#store/port.ts', 'node:fs'],
   ['#store/directory/a.ts', '#store/cluster/b.ts'],
   ['#store/cluster/http/a.ts', '@kubernetes/client-node'],
+  ['#app/session/a.ts', '#app/tick/b.ts'],
+  ['#app/health/notify/a.ts', '#app/reconcile/b.ts'],
   ['#app/a.ts', '#cli/run.ts'],
   ['#index.ts', '#cli/run.ts'],
   ['#app/a.ts', '#store/cluster/b.ts'],
