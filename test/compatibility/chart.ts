@@ -5,12 +5,11 @@ import { parse, parseAllDocuments } from 'yaml';
 import { type Facts, INTERFACES, valueFacts } from './interfaces.ts';
 
 const GIVEN =
-  /= \S*given\S*$|^\.(kind|config|job\.activeDeadlineSeconds)\b|\.(suspend|completions|imagePullPolicy|cpu|memory) =|DeadlineSeconds = \d+$|\/aggregate-to-\w+ =|= (minutehand-heartbeat|MINUTEHAND_PING_URL)$|^\.data\.trial =|^\.spec\.schedule = 0 8 \* \* 1$/;
-const OF_TRIAL = /given|\.(trial|suspend|lease) =/;
+  /= \S*given\S*$|^\.(kind|config|job\.activeDeadlineSeconds)\b|\.(suspend|completions|imagePullPolicy|cpu|memory) =|DeadlineSeconds = \d+$|\/aggregate-to-\w+ =|= (minutehand-heartbeat|MINUTEHAND_PING_URL)$|^\.spec\.schedule = 0 8 \* \* 1$/;
 
 /**
  * The objects that the chart renders, and the places that the recorded values reach. Each further values file is
- * applied on top of values.yaml. trial.yaml is applied alone.
+ * applied on top of values.yaml.
  */
 export async function chartFacts(root: string): Promise<Facts> {
   const facts: Facts = {};
@@ -19,8 +18,6 @@ export async function chartFacts(root: string): Promise<Facts> {
     for (const [object, found] of Object.entries(rendered))
       facts[object] = [...new Set([...(facts[object] ?? []), ...found])];
   }
-  for (const [object, found] of Object.entries(await renderedFacts(root, join(INTERFACES, 'trial.yaml'))))
-    facts[`${object} in a trial`] = found.filter((fact) => OF_TRIAL.test(fact));
   return facts;
 }
 

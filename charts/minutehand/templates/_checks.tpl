@@ -14,6 +14,28 @@
 {{- end }}
 {{- end }}
 
+{{/* For a release without a stored program. Up to 0.10.0, a suspended one without an image was a trial, whose user ran the ticks. */}}
+{{- define "minutehand.checkImage" -}}
+{{- if not .Values.image.repository }}
+{{- $install := "run minutehand install, which needs no image" }}
+{{- $image := "build and push an image, then pass --set image.repository=REGISTRY/minutehand" }}
+{{- if not .Values.suspend }}{{ fail (printf "image.repository is not set; %s, or %s" $install $image) }}{{ end }}
+{{- $problem := "image.repository is not set, and the chart no longer offers a trial" }}
+{{- if not .Release.IsUpgrade }}
+{{- $flags := "" }}
+{{- range .Values.config.namespaces }}{{ $flags = print $flags " --jobs-in " . }}{{ end }}
+{{- with .Values.backups.bucket }}{{ $flags = print $flags " --bucket " . }}{{ end }}
+{{- with .Values.backups.claim }}{{ $flags = print $flags " --set backups.claim=" . }}{{ end }}
+{{- fail (printf "%s; run minutehand install%s, which needs no image, or %s" $problem $flags $image) }}
+{{- else if and (eq .Release.Name "minutehand") (eq .Release.Namespace "minutehand") }}
+{{- fail (printf "%s; %s, and keeps the values, Plans and Backups" $problem $install) }}
+{{- else }}
+{{- /* minutehand install would make a second release. */}}
+{{- fail (printf "%s; to keep this release with its Plans and Backups, %s --set suspend=false" $problem $image) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{/* For a release that runs pods. A pod can read every Secret of its namespace, so no default permits all namespaces. */}}
 {{- define "minutehand.checkWorkloads" -}}
 {{- if not (or .Values.workloadNamespaces .Values.config.namespaces) }}

@@ -6,9 +6,6 @@ kind: ConfigMap
 data:
   config.yaml: |
     {{- include "minutehand.config" . | nindent 4 }}
-  {{- if include "minutehand.trial" . }}
-  trial: "true"
-  {{- end }}
   {{- if include "minutehand.usesInstall" . }}
   {{- /* With this, messages name the command that sets a value. */}}
   installer: {{ if .Values.program.exported }}export{{ else }}minutehand{{ end }}

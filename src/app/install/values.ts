@@ -28,7 +28,8 @@ export interface ValueFlags {
 }
 
 /**
- * A trial is a suspended release without an image or a stored program, whose user runs the ticks on their own machine.
+ * Up to 0.10.0, the chart accepted a suspended release without an image or a stored program: a trial, whose user ran
+ * the ticks on their own machine.
  */
 export function isTrial(values: JsonObject): boolean {
   // `program.sha256` is set if `install` has stored Minutehand's code in ConfigMaps.

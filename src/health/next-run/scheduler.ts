@@ -13,11 +13,7 @@ import { formatInstant, type Instant } from '#core/time/instant.ts';
 /** What is known about the installed ticks. An undefined field cannot be seen. */
 export interface Scheduler {
   /** Set unless ticks are running, or may be. */
-  readonly outage?:
-    | keyof typeof OUTAGES
-    | 'trial'
-    | { readonly lastSuccess: Instant | undefined }
-    | undefined;
+  readonly outage?: keyof typeof OUTAGES | { readonly lastSuccess: Instant | undefined } | undefined;
   /** A user who passes a configuration may run the ticks outside the cluster. */
   readonly hasConfig?: boolean;
   /** Why the ticks reject their configuration. */
@@ -159,22 +155,6 @@ function lateTicksProblem(lastSuccess: Instant | undefined): StartProblem {
   };
 }
 
-function stoppedTrialProblem(
-  { metadata: { namespace = '' } }: KubeObject,
-  { installer }: Scheduler,
-): StartProblem {
-  const upgrade =
-    installer === 'install'
-      ? 'let the cluster run the ticks with minutehand install'
-      : 'upgrade to the full installation';
-  const tick = shell`minutehand reconcile -n ${namespace}`;
-  return {
-    effect: 'stopped',
-    what: 'Minutehand is installed as a trial, and no tick has completed in the last five minutes',
-    fix: `run ${tick} in a loop, or ${upgrade}`,
-  };
-}
-
 /** @param assignedBy see `Rehearsal` */
 export function outageOf(
   { kind, object, driver }: Scheduled,
@@ -184,7 +164,6 @@ export function outageOf(
   const { outage, hasConfig } = scheduler;
   if (outage === undefined || (outage === 'missing' && hasConfig)) return undefined;
   if (typeof outage === 'object') return lateTicksProblem(outage.lastSuccess);
-  if (outage === 'trial') return stoppedTrialProblem(object, scheduler);
   const what = `Minutehand's CronJob ${OUTAGES[outage]}, so no tick is running, unless you start ticks in another way`;
   if (isHandedOver(kind, object)) return { effect: 'stopped', what };
   if (outage !== 'missing')

@@ -1,4 +1,6 @@
+/** The chart and the program of 0.10.0 make a trial with a Backup, which the current `install` resumes. */
 import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { blocksOf, sectionOf } from '#test/cluster/readme/blocks.ts';
@@ -7,6 +9,7 @@ import { type ApiServer, startApiServer } from '#test/cluster/support/api-server
 import { withDistantSlot } from '#test/cluster/support/distant-slot.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer } from '#test/cluster/support/with-server.ts';
+import { unpackProgram } from '#test/compatibility/program.ts';
 import { HELM, NO_VALIDATION } from '#test/support/helm.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { withRepetitions } from '#test/support/test-length.ts';
@@ -15,17 +18,18 @@ import { runJobs, type Secrets } from './kubelet.ts';
 import { MISSING, startServices } from './services.ts';
 import { SERVER_OPTIONS } from './site.ts';
 
-const blocksIn = (page: string, heading: string) =>
-  blocksOf(sectionOf(readFileSync(page, 'utf8'), heading)).map(({ text }) => text);
-const [SECRET, , PLAN] = blocksIn('docs/backups/backups.md', 'Set up');
-const [TRIAL, LOOP] = blocksIn('docs/guides/installation.md', 'A trial without an image');
-const SET_UP = SECRET + TRIAL;
-const BACK_UP = 'kubectl apply -f plan.yaml; minutehand run plan/db -n shop --wait 30m';
-const ONE_TICK = LOOP.replace(/sleep \d+/, 'break');
+const SET_UP = sectionOf(readFileSync('docs/backups/backups.md', 'utf8'), 'Set up');
+const [SECRET, , PLAN] = blocksOf(SET_UP).map(({ text }) => text);
+const CHART = resolve('test/fixtures/released-charts/0.10.0.tgz');
+const VALUES = "--set suspend=true --set 'config.namespaces={shop}' --set backups.bucket=backups/production";
+const TRIAL = `helm install minutehand ${CHART} -n minutehand --create-namespace --wait ${VALUES}`;
+const UPGRADE = 'helm upgrade minutehand charts/minutehand -n minutehand';
 
 let server: ApiServer;
 let services: Awaited<ReturnType<typeof startServices>>;
 let newcomer: Newcomer;
+/** The command that runs the released program. */
+let released: string;
 const secrets: Secrets = {};
 const { kubectl, items, minutehand, installedAccount } = guideCommands(() => server);
 
@@ -47,7 +51,7 @@ async function work(tick: string): Promise<void> {
 
 async function workUntilTested(): Promise<void> {
   async function round() {
-    await work(ONE_TICK);
+    await work(`${released} reconcile -n shop`);
     return (await backups())[0]?.verification?.result === 'Passed' || undefined;
   }
   await until('a BackupJob exists', async () => (await items('backupjobs'))[0], 90_000);
@@ -59,6 +63,7 @@ function define() {
     server = await startApiServer(SERVER_OPTIONS);
     services = await startServices(server.start);
     newcomer = await newcomerAt(server);
+    released = `${process.execPath} ${await unpackProgram(join(server.folder, 'released'))}`;
     const { PGHOST: host, PGPORT: port, PGPASSWORD: admin } = services.secrets['orders-backup'];
     secrets['login'] = { host, port, admin };
     await services.sql('CREATE DATABASE orders');
@@ -74,58 +79,38 @@ function define() {
     await server?.stop();
   });
 
-  test("installs without an image, and Helm's notes show the same loop", async () => {
-    const commands = SET_UP.replace(
-      'https://s3.example.com',
-      services.secrets['backup-s3'].RCLONE_S3_ENDPOINT,
-    )
+  test('the released trial takes a Backup that passes its restore test', { timeout: 300_000 }, async () => {
+    const secret = SECRET.replace('https://s3.example.com', services.secrets['backup-s3'].RCLONE_S3_ENDPOINT)
       .replace('=KEY', '=key')
       .replace('=SECRET', '=secret');
-    const notes = await newcomer.run(quickly(commands));
+    expect(await newcomer.run(quickly(secret + TRIAL))).toContain('This is a trial');
     secrets['backup-s3'] = await readSecret('backup-s3', 'shop');
-    expect(notes).toContain(/^while .*/m.exec(LOOP)[0]);
-    expect(notes).toMatch(/Backups end when.*minutehand install.*helm uninstall/s);
-    expect(notes).not.toContain('WARNING');
-  });
-
-  test('gives a Backup that passes its restore test, without a warning', { timeout: 300_000 }, async () => {
-    await work(ONE_TICK);
     await newcomer.run(`cat >plan.yaml <<'END'\n${withDistantSlot(PLAN)}END`);
-    const [output] = await Promise.all([newcomer.run(BACK_UP), workUntilTested()]);
-    expect(output).not.toContain('warning');
+    await newcomer.run(`kubectl apply -f plan.yaml; ${released} run plan/db -n shop`);
+    await workUntilTested();
     expect(await backups()).toMatchObject([{ phase: 'Ready', verification: { result: 'Passed' } }]);
   });
 
-  test('status finds nothing wrong while the loop runs, and names the loop after it has stopped', async () => {
-    await work(ONE_TICK);
-    await minutehand('status -A --fail-on unhealthy,unknown');
-    expect(await minutehand(`status -A -o json --now ${inMinutes(6)}`)).toContain(
-      'run minutehand reconcile -n shop in a loop',
-    );
-  });
+  test.each(withRepetitions(['--reuse-values'], ['--reset-then-reuse-values', VALUES]))(
+    'helm upgrade %s names the command to run, and changes nothing',
+    async (flags) => {
+      const objects = () => kubectl('get plans,backups,backupclasses,cronjobs,configmaps,secrets -A -o yaml');
+      const before = await objects();
+      expect(await newcomer.run(quickly(`${UPGRADE} ${flags} 2>&1 || echo stopped`))).toMatch(
+        /no longer offers a trial; run minutehand install, .*stopped/s,
+      );
+      expect(await objects()).toBe(before);
+    },
+  );
 
-  test('a due Plan in another namespace stays untouched, even by a tick with -A', async () => {
-    const plan = parse(PLAN.replace('shop', 'other').replace('0 3 *', '* * *'));
-    await kubectl('create -n other -f -', plan);
-    const later = `--now ${inMinutes(2)}`;
-    const unlimited = await newcomer.run(`echo {} >all.yaml; minutehand plan --config all.yaml ${later}`);
-    expect(unlimited).toMatch(/fired +Plan other\/db/);
-    const objects = () => kubectl('get plans,backupjobs,jobs,events -n other -o yaml');
-    const before = await objects();
-    await newcomer.run(ONE_TICK.replace('reconcile', `$& ${later}`));
-    await minutehand(`reconcile -A ${later}`);
-    expect(await objects()).toBe(before);
-    await kubectl('delete plan db -n other');
-  });
-
-  test("the full installation restores the trial's Backup with its own account, and sends a heartbeat", {
+  test('install keeps the Plan and the Backup, restores it with its own account, and sends a heartbeat', {
     timeout: 300_000,
   }, async () => {
     const { url, received } = await startReceiver();
-    const before = await items('backups');
+    const before = await items('plans,backups');
     const install = `minutehand install --yes --wait 0s --slack ${url}/hook --set heartbeat.url=${url}/UUID`;
     expect(await newcomer.run(install)).not.toContain('WARNING');
-    expect(await items('backups')).toEqual(before);
+    expect(await items('plans,backups')).toEqual(before);
     expect(await kubectl('get cronjob/minutehand configmap/minutehand -n minutehand -o yaml')).not.toMatch(
       /\/UUID|trial/,
     );
@@ -143,13 +128,28 @@ function define() {
     expect(received.map(({ path }) => path)).toEqual(['/UUID']);
   });
 
+  test('the installation leaves a due Plan in another namespace alone, and may create no Job there', async () => {
+    await kubectl('create -n other -f -', parse(PLAN.replace('shop', 'other').replace('0 3 *', '* * *')));
+    const later = `--now ${inMinutes(2)}`;
+    const unlimited = await newcomer.run(`echo {} >all.yaml; minutehand plan --config all.yaml ${later}`);
+    expect(unlimited).toMatch(/fired +Plan other\/db/);
+    const objects = () => kubectl('get plans,backupjobs,jobs,events -n other -o yaml');
+    const before = await objects();
+    await minutehand(`reconcile -A ${later}`);
+    expect(await objects()).toBe(before);
+    const account = '--as=system:serviceaccount:minutehand:minutehand-reconcile';
+    const answers = `for one in shop other; do kubectl auth can-i create jobs -n $one ${account} || true; done`;
+    expect(await newcomer.run(answers)).toMatch(/^yes\nno\b/);
+    await kubectl('delete plan db -n other');
+  });
+
   test.each(
     withRepetitions(
       [['heartbeat.url=', true]],
       [['heartbeat.url=,extraArgs={--ping=http://ping.example}', false]],
     ),
   )("with %s, Helm's notes warn that backups have no heartbeat: %s", async (values, warns) => {
-    const upgrade = `helm upgrade minutehand charts/minutehand -n minutehand --reuse-values --set '${values}'`;
+    const upgrade = `${UPGRADE} --reuse-values --set '${values}'`;
     const output = await newcomer.run(quickly(`${upgrade} --dry-run=server`));
     expect(output.includes('WARNING: There is no heartbeat')).toBe(warns);
   });

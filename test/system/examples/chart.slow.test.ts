@@ -47,12 +47,16 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     );
   });
 
+  const TRIAL = '{suspend: true, config: {namespaces: [a]}, backups: {bucket: b}}';
   test.each([
-    ['config: {namespaces: [a]}', /image.repository is not set/],
-    ['suspend: true', /name one namespace for a trial/],
-    ['{suspend: true, config: {namespaces: [a]}, handover: [cronJob]}', /a trial has no handover/],
-  ])('without an image, rejects the values %j', async (input, error) => {
-    await expect(execa({ input })`helm template charts/minutehand --values=-`).rejects.toThrow(error);
+    ['config: {namespaces: [a]}', [], /image.repository is not set; run minutehand install, /],
+    ['suspend: true', [], /no longer offers a trial; run minutehand install, /],
+    [TRIAL, [], /no longer offers a trial; run minutehand install --jobs-in a --bucket b, /],
+    [TRIAL, ['--is-upgrade', '-n=minutehand'], /a trial; run minutehand install, .* keeps the values/],
+    [TRIAL, ['--is-upgrade', '-n=ops'], /a trial; to keep this release .* --set suspend=false/],
+  ])('without an image, rejects the values %j with the flags %j', async (input, flags, error) => {
+    const rendering = execa({ input })`helm template minutehand charts/minutehand --values=- ${flags}`;
+    await expect(rendering).rejects.toThrow(error);
   });
 
   test.each([

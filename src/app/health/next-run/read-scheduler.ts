@@ -4,7 +4,6 @@ import type { LeaseName } from '#app/session/config/parsers.ts';
 import { listTickCronJobs } from '#app/session/load/cluster-installation.ts';
 import {
   CONFIG_MAP,
-  type FoundInstallation,
   type Installation,
   installerOf,
   isSuspended,
@@ -98,25 +97,20 @@ async function readLeaseOutage(
   return now - (lastSuccess ?? -Infinity) <= MAX_TICK_AGE ? undefined : { lastSuccess };
 }
 
-/** A tenant cannot read the CronJob, whose arguments may hold URLs. A trial does not use it. */
-async function readOutageWithoutCronJob(
-  session: Session,
-  { tenant, suspended, config }: FoundInstallation,
-): Promise<Scheduler['outage']> {
-  if (tenant) return suspended ? 'suspended' : readLeaseOutage(session, tenant.tickLease);
-  if (config.lease === undefined) return 'suspended';
-  const outage = await readLeaseOutage(session, config.lease);
-  return outage === undefined ? undefined : 'trial';
-}
-
 /** Reads whether the ticks of one installation on a cluster are running. */
 async function readInstalled(session: Session, installation: Installation): Promise<Scheduler> {
   const { store, hasConfig, config } = session;
   const installed = { ...schedulerOf(installation), hasConfig };
   if (installation.state === 'unusable' && installation.isInvalid && !hasConfig)
     return { configError: installation.problem };
-  if (installation.state === 'found' && (installation.tenant || installation.isTrial) && !hasConfig)
-    return { ...installed, outage: await readOutageWithoutCronJob(session, installation) };
+  // A tenant cannot read the CronJob, whose arguments may hold URLs.
+  if (installation.state === 'found' && installation.tenant && !hasConfig) {
+    const { suspended, tenant } = installation;
+    return {
+      ...installed,
+      outage: suspended ? 'suspended' : await readLeaseOutage(session, tenant.tickLease),
+    };
+  }
   const listing = await listTickCronJobs(store);
   // Ignore the CronJobs of other releases, which do not run this release's schedules.
   const own = !hasConfig && installation.state === 'found' && installation.cronJob && installation.name;

@@ -98,7 +98,7 @@ function whyUntouched(
   if (apiVersion.startsWith(BACKUP.group)) {
     if (installation.state === 'none')
       return 'Minutehand is not installed, so it needs another controller or minutehand reconcile';
-    if (installation.state === 'found' && installation.suspended && !installation.isTrial)
+    if (installation.state === 'found' && installation.suspended)
       return "Minutehand's CronJob is suspended or only previews changes, so it needs another controller or minutehand reconcile";
   }
   return waitedMs > PICKUP_MS ? 'nothing has started it; check the ticks with minutehand status' : undefined;

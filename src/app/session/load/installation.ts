@@ -39,8 +39,6 @@ export interface FoundInstallation extends Doubtful {
   readonly cronJob?: KubeObject | undefined;
   /** The CronJob is suspended, or only previews changes. */
   readonly suspended: boolean;
-  /** The chart was installed without an image, so its user runs the ticks. */
-  readonly isTrial?: boolean;
   readonly installer?: Installer | undefined;
   readonly shards: number;
   /** The CronJob has flags of its own, and the host has no parser to check them. */
@@ -121,7 +119,7 @@ export function permissionsOf(files: Json): FoundInstallation['permissions'] {
   return handover && { handover, workloadNamespaces: named };
 }
 
-/** A trial counts as made by `minutehand install`, which would continue it. */
+/** A trial of 0.10.0 or earlier counts as made by `minutehand install`, which would resume it. */
 export function installerOf({ metadata, data }: KubeObject): Installer | undefined {
   const named = textAt(data as Json, 'installer');
   if (named === 'export') return 'export';
@@ -209,7 +207,6 @@ export async function readCandidate(
   const ticks = {
     cronJob,
     suspended: isSuspended(cronJob),
-    isTrial: isSuspended(cronJob) && textAt(files, 'trial') === 'true',
     installer: installerOf(configMap.object),
     shards: shardsOf(cronJob),
     hasUncheckedFlags: line.state === 'unchecked',
