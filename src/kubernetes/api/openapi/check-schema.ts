@@ -15,10 +15,10 @@ import {
 import { quantityProblem } from '#kubernetes/api/quantity.ts';
 import { booleanProblem, integerProblem } from '#kubernetes/api/read-scalar.ts';
 import { GITOPS_TYPES } from './gitops-types.ts';
-import { NEWER_FIELDS } from './newer-fields.ts';
+import { KUBERNETES_VERSION, NEWER_FIELDS } from './newer-fields.ts';
 import { MAY_BE_OMITTED, POD_RULES } from './pod-rules.ts';
 import { forbidden, isSet, pattern, type Rule, required, when } from './rule.ts';
-import { elementType, KUBERNETES_VERSION, STRUCTS, type Struct } from './types.ts';
+import { elementType, STRUCTS, type Struct } from './types.ts';
 
 function oneOf(first: string, second: string): readonly Rule[] {
   return [

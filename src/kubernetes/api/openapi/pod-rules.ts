@@ -54,12 +54,16 @@ function ipProblem(text: string): string | undefined {
   return IpAddress.safeParse(text).success ? undefined : 'must be a valid IP address';
 }
 
-function checkResourceNames(amounts: ObjectField): void {
-  for (const name of Object.keys(amounts.value)) {
-    if (/^(?:cpu|memory|ephemeral-storage|hugepages-.+|.+\/.+)$/.test(name)) continue;
-    const detail = 'must be cpu, memory, ephemeral-storage, hugepages-SIZE or a name with a domain prefix';
-    report(amounts, [name], { kind: 'invalid', value: name, detail });
-  }
+/** @param others further names that are permitted in this place */
+function resourceNames(...others: readonly string[]): Rule {
+  return (amounts) => {
+    for (const name of Object.keys(amounts.value)) {
+      if (/^(?:cpu|memory|ephemeral-storage|hugepages-.+|.+\/.+)$/.test(name) || others.includes(name))
+        continue;
+      const detail = 'must be cpu, memory, ephemeral-storage, hugepages-SIZE or a name with a domain prefix';
+      report(amounts, [name], { kind: 'invalid', value: name, detail });
+    }
+  };
 }
 
 /** Resources with a domain prefix, such as GPUs, cannot be overcommitted and so need a limit. */
@@ -83,8 +87,8 @@ const KEY_REFERENCE = [
 ];
 // The server validates these names as prefixes, which may end in a hyphen.
 const ENV_SOURCE = [required('name'), format('name', (name) => dnsSubdomainProblem(name.replace(/-$/, 'a')))];
-const PROFILE = [
-  choice('type', 'Localhost', 'RuntimeDefault', 'Unconfined'),
+const PROFILE_TYPES = ['Localhost', 'RuntimeDefault', 'Unconfined'];
+const LOCALHOST_PROFILE = [
   when(({ type }) => type === 'Localhost', required('localhostProfile')),
   when(({ type }) => type !== 'Localhost', forbidden('localhostProfile', 'requires type Localhost')),
 ];
@@ -141,6 +145,7 @@ export const POD_RULES: Readonly<Record<string, readonly Rule[]>> = {
     notEmpty('restartPolicy'),
     choice('restartPolicy', 'Always', 'Never', 'OnFailure'),
     uniqueNames('ports'),
+    forNested('resources', forNested('limits', forbidden('pids', 'may be set only for the whole pod'))),
     forNested('livenessProbe', range('successThreshold', 0, 1)),
     forNested('startupProbe', range('successThreshold', 0, 1)),
   ],
@@ -151,8 +156,9 @@ export const POD_RULES: Readonly<Record<string, readonly Rule[]>> = {
     choice('protocol', 'SCTP', 'TCP', 'UDP'),
   ],
   ResourceRequirements: [
-    forNested('limits', checkResourceNames),
-    forNested('requests', checkResourceNames),
+    // These two need feature gates.
+    forNested('limits', resourceNames('swap', 'pids')),
+    forNested('requests', resourceNames()),
     checkExtendedLimits,
   ],
   Probe: [
@@ -249,8 +255,14 @@ export const POD_RULES: Readonly<Record<string, readonly Rule[]>> = {
       forbidden('allowPrivilegeEscalation', 'may not be false when privileged is true'),
     ),
   ],
-  SeccompProfile: PROFILE,
-  AppArmorProfile: PROFILE,
+  SeccompProfile: [
+    // OCI needs a feature gate.
+    choice('type', ...PROFILE_TYPES, 'OCI'),
+    ...LOCALHOST_PROFILE,
+    when(({ type }) => type === 'OCI', required('oci')),
+    when(({ type }) => type !== 'OCI', forbidden('oci', 'requires type OCI')),
+  ],
+  AppArmorProfile: [choice('type', ...PROFILE_TYPES), ...LOCALHOST_PROFILE],
 
   Toleration: [
     format('key', qualifiedNameProblem),

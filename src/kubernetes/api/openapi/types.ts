@@ -9,8 +9,6 @@ export type Struct = Readonly<Record<string, string>>;
 
 export const STRUCTS: Readonly<Record<string, Struct>> = { ...generated.types, ...GITOPS_TYPES };
 
-export const KUBERNETES_VERSION: string = generated.version;
-
 export function elementType(type: string): string {
   return type.replace(/\W/g, '');
 }
