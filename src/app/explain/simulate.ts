@@ -15,12 +15,12 @@ import {
 import { type Evaluation, resultStatusOfReads } from '#app/tick/tick.ts';
 import { withEvaluation } from '#app/tick/with-evaluation.ts';
 import { selectPredecessors } from '#core/after/links.ts';
-import type { ChangeSet } from '#core/change/change-set.ts';
 import { asDecidedEntry, decidedEntry } from '#core/forecast/entries.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { typeId } from '#core/model/observed.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { keyId } from '#core/object/key.ts';
+import type { ObjectKey } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { instant } from '#core/time/instant.ts';
 import { DAY } from '#core/time/units.ts';
@@ -125,9 +125,10 @@ function unmatchedPodRuleMessage(
   return undefined;
 }
 
-/** Always simulates every schedule, because schedules can block each other. */
+/** @param wanted the `keyId`s of the schedules to report */
 async function runTicks(
   evaluation: Evaluation,
+  wanted: ReadonlySet<string>,
   durations: Durations,
   options: SimulateOptions,
 ): Promise<Simulation> {
@@ -147,6 +148,7 @@ async function runTicks(
     tickOffsetSeconds,
     durations,
     end: outcome,
+    wanted,
     ...(played === undefined ? {} : { played }),
   });
   for (let step = steps.next(); ; step = steps.next()) {
@@ -165,15 +167,17 @@ function remarksFrom({ tick, changeSet }: Evaluation): (schedule: ScheduleSimula
   };
 }
 
-function onlySchedules(simulation: Simulation, { schedules }: ChangeSet, isNamed: boolean): Simulation {
-  const ids = new Set(schedules.map(({ key }) => keyId(key)));
-  return {
-    ...simulation,
-    schedules: simulation.schedules.filter(({ key }) => ids.has(keyId(key))),
-    orders: simulation.orders.filter(
-      ({ schedule }) => !isNamed || (schedule !== undefined && ids.has(keyId(schedule))),
-    ),
-  };
+function onlyOrdersOf(simulation: Simulation, ids: ReadonlySet<string>): Simulation {
+  const orders = simulation.orders.filter(
+    ({ schedule }) => schedule !== undefined && ids.has(keyId(schedule)),
+  );
+  return { ...simulation, orders };
+}
+
+/** Whether the schedule has an order of this name, or may create one. */
+function mayOwn({ tick }: Evaluation, key: ObjectKey, { name }: ObjectRef): boolean {
+  const runs = decidedEntry(tick.reconciliation, key)?.runs ?? [];
+  return name.startsWith(`${key.name}-`) || runs.some(({ object }) => object.metadata.name === name);
 }
 
 /** An order that is recreated under the same name counts as the same order. */
@@ -197,11 +201,11 @@ export async function simulateStore(call: Call<SimulateOptions>): Promise<Simula
   return withEvaluation({ ...call, scope: 'forecast', focus: ref?.name }, async (evaluation) => {
     const changeSet = findSchedules(evaluation, ref);
     const { diagnostics } = changeSet;
-    const all = await runTicks(evaluation, durations, options);
-    const simulation =
-      order === undefined
-        ? onlySchedules(all, changeSet, ref !== undefined)
-        : onlyOrder(all, order, diagnostics);
+    const schedules = changeSet.schedules.filter(({ key }) => !order || mayOwn(evaluation, key, order));
+    const wanted = new Set(schedules.map(({ key }) => keyId(key)));
+    const all = await runTicks(evaluation, wanted, durations, options);
+    const named = ref === undefined ? all : onlyOrdersOf(all, wanted);
+    const simulation = order === undefined ? named : onlyOrder(all, order, diagnostics);
     const remarksOf = remarksFrom(evaluation);
     return {
       status: resultStatusOfReads(evaluation),

@@ -1,5 +1,5 @@
 import { simulateStore } from '#app/explain/simulate.ts';
-import { readDuration, readPositiveDuration, readText } from '#app/session/config/parsers.ts';
+import { readAnyDuration, readDuration, readText } from '#app/session/config/parsers.ts';
 import { invalidOptions, parseOption } from '#app/session/result.ts';
 import {
   budgetFlags,
@@ -31,13 +31,13 @@ function readStart(text: string): GivenTime | string {
 const MAX_SECONDS = 731 * DAY;
 
 function readPeriod(text: string): number {
-  const seconds = readPositiveDuration(text);
+  const seconds = readAnyDuration(text);
   if (seconds < 60 || seconds > MAX_SECONDS) throw new Error('must be between 1m and 731d (two years)');
   return seconds;
 }
 
 function readOffset(text: string): number {
-  const seconds = readDuration(text);
+  const seconds = readAnyDuration(text);
   if (seconds > 59) throw new Error('must be between 0s and 59s');
   return seconds;
 }
@@ -47,6 +47,8 @@ export const command = defineCommand({
   description: `Simulates one tick per minute, starting from the current objects. Reports fired, held and
 skipped slots, and the longest gaps. Nothing is written. The simulation starts now, at --now, or at the
 time of the capture. With -f, add --state to include the status and runs that reconcile recorded.
+
+With KIND/NAME, the result is the same, and only the schedules that can affect it are simulated.
 
 A run takes the time given by --duration. The default is the median of the schedule's finished runs, or
 five minutes. It ends with --outcome. Every simulated write succeeds. A Snapshot waits while its
@@ -85,7 +87,7 @@ jitter depends on a UID that is not assigned yet, the slots are only an example.
       'FILE',
       'Capture file to start from (- for standard input); a time acts as --now',
     ),
-    for: defaultFlag(readPeriod, 'DURATION', '30d', 'Period to simulate (default: 30d)'),
+    for: defaultFlag(readPeriod, 'DURATION', '30d', 'Period to simulate, up to 731d (default: 30d)'),
     duration: {
       ...repeatedFlag(
         '[KIND=]DURATION',

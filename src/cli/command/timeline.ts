@@ -1,5 +1,5 @@
 import { timeline } from '#app/explain/timeline.ts';
-import { readPositiveDuration, readText } from '#app/session/config/parsers.ts';
+import { readPeriod, readText } from '#app/session/config/parsers.ts';
 import { EXIT_BY_STATUS } from '#app/session/exit-code.ts';
 import {
   decisionFlags,
@@ -16,7 +16,6 @@ import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import { present } from '#cli/output/present.ts';
 import type { Renderers } from '#cli/output/reports.ts';
 import { textOptions } from '#cli/output/style.ts';
-import { DAY } from '#core/time/units.ts';
 import { timelineText } from '#explain/render/timeline/timeline-text.ts';
 import { toJson } from '#render/text/json.ts';
 
@@ -24,9 +23,7 @@ import { toJson } from '#render/text/json.ts';
 const MAX_DAYS = 35;
 
 function readWindow(text: string): number {
-  const seconds = readPositiveDuration(text);
-  if (seconds > MAX_DAYS * DAY) throw new Error(`is too long: the maximum is ${MAX_DAYS}d`);
-  return seconds;
+  return readPeriod(text, MAX_DAYS);
 }
 
 export const command = defineCommand({

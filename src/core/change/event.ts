@@ -14,6 +14,8 @@ const MAX_NAME = 253;
 
 /** Truncates to `most` UTF-8 bytes at a character boundary. */
 function cutBytes(text: string, most: number): string {
+  // A UTF-16 code unit takes at most three bytes.
+  if (text.length * 3 <= most) return text;
   return text.slice(0, new TextEncoder().encodeInto(text, new Uint8Array(most)).read);
 }
 

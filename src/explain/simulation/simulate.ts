@@ -1,6 +1,6 @@
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { Entry } from '#core/decide/settle.ts';
-import { decidedEntry } from '#core/forecast/entries.ts';
+import { decidedEntries, decidedEntry } from '#core/forecast/entries.ts';
 import type { RetentionForecast, ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
@@ -20,6 +20,7 @@ import { findObservedMembers } from './observed-members.ts';
 import type { OrderSummary } from './orders/order-recorder.ts';
 import { newOrderSimulator } from './orders/orders.ts';
 import { finishDueRuns, recordRemainingWaits, scheduleInitialRunEnds, startQueued } from './runs.ts';
+import { scopeOf } from './scope.ts';
 import { newSlotRecorder, type SlotOutcomeSummary } from './slot-recorder.ts';
 import { type SimState, type SimulatedSchedule, type SimulationInput, watchKey } from './state.ts';
 import type { QueuedRuns } from './tally.ts';
@@ -54,13 +55,14 @@ export interface Simulation {
   readonly orders: readonly OrderSummary[];
 }
 
-/** Manages every kind and disables retention, which does not affect slots. */
+/** Manages every kind and disables retention and events, which do not affect slots. */
 function simulatedSettings(settings: Settings, kinds: readonly ScheduleKind[]): Settings {
   const writers = Object.fromEntries(kinds.map(({ id }) => [id, 'manage'] as const));
   const managed = (one: Settings): Settings => ({
     ...one,
     writers: { ...one.writers, ...writers },
     retention: {},
+    events: 'off',
   });
   const { byObject, ...shared } = settings;
   if (byObject === undefined) return managed(shared);
@@ -97,6 +99,8 @@ function initialState(input: SimulationInput, realSettings: Settings): SimState 
     cluster,
     agenda: newWakeQueue(),
     schedules,
+    scope: scopeOf(decidedEntries(first), { input, cluster, schedules, tickAt }),
+    resting: new Set(),
     watchers: new Map(),
     waiting: new Map(),
     endings: new Map(),
@@ -106,7 +110,7 @@ function initialState(input: SimulationInput, realSettings: Settings): SimState 
   };
   const sim = { ...open, orders: played && newOrderSimulator(open, played) };
   for (const [id, { kind, schedule, decision }] of first.entries) {
-    if (decision === undefined) continue;
+    if (decision === undefined || !sim.scope.ids.has(id)) continue;
     for (const key of schedule.ownKeys) addToSetMap(sim.watchers, watchKey(typeId(kind.run), key), id);
   }
   scheduleInitialRunEnds(sim, first.entries);
@@ -125,18 +129,15 @@ export function simulate(given: SimulationInput): Simulation {
   }
 }
 
-/**
- * Other controllers start their runs before the tick of the same minute, so those runs already hold their groups.
- * @param ids default: all
- */
+/** Other controllers start their runs before the tick of the same minute, so those runs already hold their groups. */
 function decideDue(
   sim: SimState,
   tick: Instant,
-  ids: ReadonlySet<string> | undefined,
+  ids: ReadonlySet<string>,
   observedMembers: ReadonlySet<string>,
 ): void {
-  if (ids?.size === 0) return;
-  const earlier = new Set([...observedMembers].filter((id) => ids?.has(id) ?? true));
+  if (ids.size === 0) return;
+  const earlier = new Set([...observedMembers].filter((id) => ids.has(id)));
   if (earlier.size > 0) runTick(sim, tick, earlier);
   runTick(sim, tick, ids);
 }
@@ -157,7 +158,7 @@ export function* simulateStepwise(given: SimulationInput): Generator<Instant, Si
     orders?.finishPods(tick);
     const ids = sim.agenda.take(tick);
     const isFirst = tick === beginning;
-    decideDue(sim, tick, isFirst ? undefined : ids, observedMembers);
+    decideDue(sim, tick, isFirst ? sim.scope.ids : ids, observedMembers);
     // Runs that this tick creates or deletes are seen by the next one.
     const isDriven = orders?.decide(tick) === true;
     if (!isFirst && ids.size === 0 && !isDriven) continue;
@@ -167,7 +168,9 @@ export function* simulateStepwise(given: SimulationInput): Generator<Instant, Si
   recordRemainingWaits(sim);
   const accounts = orders?.close(until) ?? [];
   const bySchedule = Map.groupBy(accounts, ({ schedule }) => schedule && keyId(schedule));
-  const schedules = [...sim.schedules].map(([id, line]) => concluded(line, bySchedule.get(id) ?? [], input));
+  const schedules = [...sim.schedules]
+    .filter(([id]) => given.wanted?.has(id) !== false)
+    .map(([id, line]) => concluded(line, bySchedule.get(id) ?? [], input));
   const unlimited = schedules.some(mayHaveLostSlotsToPool)
     ? simulate({ ...given, ignoresPools: true }).schedules
     : [];

@@ -32,6 +32,17 @@ export interface SimulationInput {
   readonly played?: SimulatedOrders;
   /** Starts every run at once, regardless of concurrency limits. */
   readonly ignoresPools?: true;
+  /** The `keyId`s of the schedules to report. Default: all. */
+  readonly wanted?: ReadonlySet<string> | undefined;
+}
+
+export interface SimulationScope {
+  /** The wanted schedules, and those that can affect them. */
+  readonly ids: ReadonlySet<string>;
+  /** The schedules whose status and history matter between their slots. */
+  readonly watched: ReadonlySet<string>;
+  /** The result depends on how the schedules share the budget of deletes. */
+  readonly tracksPruning: boolean;
 }
 
 export interface SimulatedSchedule {
@@ -75,6 +86,9 @@ export interface SimState {
   readonly cluster: SimulatedCluster;
   readonly agenda: WakeQueue;
   readonly schedules: ReadonlyMap<string, SimulatedSchedule>;
+  readonly scope: SimulationScope;
+  /** Schedules that are not evaluated before their next slot, whatever their runs do. */
+  readonly resting: Set<string>;
   /** Schedule ids by run key. */
   readonly watchers: Map<string, Set<string>>;
   /** Schedules with a waiting slot, by run type. Any run of that type can affect them. */
@@ -97,7 +111,8 @@ export function watchKey(type: string, key: string): string {
 /** Schedules an evaluation of every schedule that watches the run. */
 export function wakeWatchers(sim: Omit<SimState, 'orders'>, { type, keys }: RunChange, tick: Instant): void {
   const concerned = keys.flatMap((key) => [...(sim.watchers.get(watchKey(type, key)) ?? [])]);
-  for (const id of [...concerned, ...(sim.waiting.get(type) ?? [])]) sim.agenda.wake(id, tick);
+  for (const id of [...concerned, ...(sim.waiting.get(type) ?? [])])
+    if (!sim.resting.has(id)) sim.agenda.wake(id, tick);
 }
 
 export interface OrderToSimulate {

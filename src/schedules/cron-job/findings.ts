@@ -8,7 +8,7 @@ import {
 } from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { groupIdOf } from '#core/object/group.ts';
-import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { isDstRule } from '#core/slot/dialect.ts';
 import { commandMistakes } from '#kubernetes/api/command-mistakes.ts';
@@ -42,7 +42,22 @@ export function nameFindings(name: string): Finding[] {
   return longNameFindings(name, MAX_NAME, why).map((finding) => ({ ...finding, what }));
 }
 
-export function templateFindings({ jobTemplate }: JsonObject, name: string): Finding[] {
+/** A simulation opens a CronJob for each of its runs, and the template stays the same. */
+const checkedTemplates = new WeakMap<
+  JsonObject,
+  { readonly name: string; readonly findings: readonly Finding[] }
+>();
+
+export function templateFindings({ jobTemplate }: JsonObject, name: string): readonly Finding[] {
+  if (!isObject(jobTemplate)) return checkTemplate(jobTemplate, name);
+  const known = checkedTemplates.get(jobTemplate);
+  if (known?.name === name) return known.findings;
+  const findings = checkTemplate(jobTemplate, name);
+  checkedTemplates.set(jobTemplate, { name, findings });
+  return findings;
+}
+
+function checkTemplate(jobTemplate: Json | undefined, name: string): readonly Finding[] {
   const path = ['spec', 'jobTemplate'];
   if (jobTemplate === undefined)
     return [invalidField(path, 'spec.jobTemplate is required', 'add spec.jobTemplate')];

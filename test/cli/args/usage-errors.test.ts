@@ -118,6 +118,12 @@ const ROWS: readonly (readonly [readonly string[], string])[] = [
     ['plan', '-f', '.', '--state', 'a\u001b[31m', '--now', '\u202Ex'],
     'error: --now: "\\u202ex" is not a time such as 2026-11-29, "2026-11-29 03:00", 2026-11-29T03:00:00Z or "2h ago"',
   ],
+  [['simulate', '-f', '.', '--for', '732d'], 'error: --for: "732d" must be between 1m and 731d (two years)'],
+  [
+    ['simulate', '-f', '.', '--for', '3651d'],
+    'error: --for: "3651d" must be between 1m and 731d (two years)',
+  ],
+  [['timeline', '-f', '.', '--window', '3651d'], 'error: --window: "3651d" is too long: the maximum is 35d'],
   [['next', '-f', '.', '--count', '0'], 'error: --count: "0" is not a whole number from 1 to 1000000'],
   [
     ['next', '-f', '.', '--for', 'tomorrow'],

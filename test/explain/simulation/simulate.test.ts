@@ -34,8 +34,8 @@ function accountOf(simulation: Simulation, name: string): Simulation['schedules'
 
 test('the simulation evaluates only the ticks in which something can change', () => {
   const { decidedTicks } = run([defragPolicy('night', FROM, { schedule: '0 3 * * *' })]);
-  // Each day has two ticks for the slot and two for the end of the run. The start takes two more.
-  expect(decidedTicks).toBe(30 * 4 + 2);
+  // Each day has one tick, for its slot. The start takes two more.
+  expect(decidedTicks).toBe(30 + 2);
 });
 
 test('with five-minute runs, every third slot of a two-minute schedule fires', () => {

@@ -13,6 +13,7 @@ import {
   MAX_COUNT,
   NAMESPACE_FIX,
   REJECTED_WRITES,
+  readAnyDuration,
   readDuration,
   readLeaseName,
   readReminder,
@@ -70,7 +71,7 @@ function duration(description: string, read: (text: string) => number = readDura
 
 function readWait(least: number): (text: string) => number {
   return (text) => {
-    const seconds = readDuration(text);
+    const seconds = readAnyDuration(text);
     if (seconds < least) throw new Error(`is too short: the minimum is ${least}s`);
     if (seconds > MAX_WAIT_SECONDS) throw new Error('is too long: the maximum is 1h');
     return seconds;

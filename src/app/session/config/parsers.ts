@@ -7,34 +7,40 @@ import { dnsLabelProblem } from '#kubernetes/api/metadata.ts';
 /** Tests an object's labels against a label selector. */
 export type LabelPredicate = (labels: Readonly<Record<string, string>>) => boolean;
 
-/** Ten years. */
-const MAX_SECONDS = 315_360_000;
+const MAX_DAYS = 3650;
 export const MAX_COUNT = 1_000_000;
 /** The number of shards is limited because each shard lists the whole cluster. */
 const MAX_SHARDS = 100;
-const MAX_WINDOW_SECONDS = 92 * DAY;
 
 // The error messages of these parsers are appended to the flag or setting and its value.
 
-/** @returns whole seconds */
-export function readDuration(text: string): number {
+/** Returns whole seconds. The caller has a maximum of its own. */
+export function readAnyDuration(text: string): number {
   const seconds = parseDuration(text);
   if (seconds === undefined) throw new Error('is not a duration such as 90s, 1h30m or 7d');
-  if (seconds > MAX_SECONDS) throw new Error('is too long: the maximum is 3650d (ten years)');
+  return seconds;
+}
+
+export function readDuration(text: string): number {
+  const seconds = readAnyDuration(text);
+  if (seconds > MAX_DAYS * DAY) throw new Error(`is too long: the maximum is ${MAX_DAYS}d (ten years)`);
   return seconds;
 }
 
 export function readPositiveDuration(text: string): number {
-  const seconds = readDuration(text);
+  return readPeriod(text, MAX_DAYS);
+}
+
+export function readPeriod(text: string, maxDays: number): number {
+  const seconds = readAnyDuration(text);
   if (seconds === 0) throw new Error('must be greater than zero, such as 7d');
+  if (seconds > maxDays * DAY) throw new Error(`is too long: the maximum is ${maxDays}d`);
   return seconds;
 }
 
 /** The window of `diff` is limited because every firing in it is compared. */
 export function readWindow(text: string): number {
-  const seconds = readPositiveDuration(text);
-  if (seconds > MAX_WINDOW_SECONDS) throw new Error('is too long: the maximum is 92d');
-  return seconds;
+  return readPeriod(text, 92);
 }
 
 function readNumber(text: string, least: number): number {
