@@ -14,7 +14,10 @@ const POLICY = {
   spec: { clusterRef: { name: 'etcd' }, schedule: '0 3 * * *' },
 };
 
-const section = sectionOf(readFileSync('docs/guides/installation.md', 'utf8'), 'With kustomize');
+const section = [
+  sectionOf(readFileSync('examples/cluster/README.md', 'utf8'), 'Install an overlay'),
+  sectionOf(readFileSync('docs/guides/installation.md', 'utf8'), 'Remove the CRDs'),
+].join('\n');
 const blocks = blocksOf(section).map(({ text }) => text);
 const [install, remove, removeCrds, ...otherBlocks] = blocks;
 

@@ -198,9 +198,7 @@ describe('the example configurations', () => {
 });
 
 describe('the documentation of the overlays', () => {
-  const page = ['docs/guides/operations.md', 'examples/cluster/README.md']
-    .map((path) => readFileSync(path, 'utf8'))
-    .join('\n');
+  const page = readFileSync('examples/cluster/README.md', 'utf8');
 
   test('names every overlay', () => {
     const [, section] = page.split('## Overlays');
