@@ -64,7 +64,7 @@ function runningRestore(plan: KubeObject, { referents }: Omit<DriverInput, 'obse
 function whyNotLost(plan: KubeObject, input: Omit<DriverInput, 'observed'>): Skip | undefined {
   const { namespace = '', name } = plan.metadata;
   const application = applicationIn(plan);
-  const byName = shell`restore plan/${name}`;
+  const byName = `run ${shell`minutehand restore plan/${name} -n ${namespace}`}`;
   if (isService(application))
     return {
       reason: `the database behind Service ${application.name} has probably survived; if it has not, ${byName}`,

@@ -167,7 +167,7 @@ test('naming the Backup of an emptied database gives a warning, and naming the o
 const lost = (name = 'db') => plan(name).nights(2).rebuild();
 
 test.each([
-  ['is healthy', plan('db').nights(2), 'none of its Backups was imported'],
+  ['is healthy', plan('db').nights(2), 'was imported.*run minutehand restore plan/db -n shop'],
   ['has shrunk', plan('db').nights(1).nights(1, EMPTY), 'none of its Backups was imported'],
   ['is new', plan('db'), 'it has no Backup'],
   ['was restored', lost().restore(1), 'already restored'],
