@@ -77,10 +77,12 @@ export function guardText({ guard, schedules }: Tripped | Accepted, nameOf = obj
 
 /** Says how to acknowledge all findings. Commit trailers are read only after a base in Git. */
 export function acknowledgementLines(
-  { base }: Diff,
+  { base, broken }: Diff,
   tripped: readonly Tripped[],
 ): readonly [hint: string, ...lines: string[]] {
   const trailers = [...new Set(tripped.flatMap((one) => one.trailers))];
+  if (trailers.length === 0 && broken.some(({ code }) => code === 'InvalidConfig'))
+    return ["Fix the error in Minutehand's own settings, which cannot be acknowledged."];
   if (trailers.length === 0) return ['A failed build or an unreadable input cannot be acknowledged.'];
   if (/(^| of )git:/.test(base))
     return ['If this is intended, add the following to the message of a commit in this change:', ...trailers];

@@ -102,5 +102,6 @@ test.each([
       hasComment,
     ]);
     if (hasComment) expect(result.text).toContain('minutehand install --export head');
+    expect(result.text.includes('own settings, which cannot be acknowledged')).toBe(code === 3);
   }
 });
