@@ -62,14 +62,19 @@ async function cliReference(): Promise<string> {
     const own = new Set(flags.map(({ name }) => name));
     const whole = groups.filter(([, group]) => group.every(({ name }) => own.has(name)));
     const covered = new Set([...whole.flatMap(([, group]) => group.map(({ name }) => name)), '--help']);
-    const links = whole.map(([title]) => `[${title.toLowerCase()}](#${title.toLowerCase().replaceAll(' ', '-')})`);
+    const links = whole.map(
+      ([title]) => `[${title.toLowerCase()}](#${title.toLowerCase().replaceAll(' ', '-')})`,
+    );
     return [...links, ...[...own.difference(covered)].map((name) => `\`${name}\``)].join(', ');
   }
   const sections = pages.map(({ command, help }) => {
-    const own = help.replace(PURPOSE, '').replace(REPEATED, '').replace(LIST, (_, title: string, list: string) => {
-      const kept = parseRows(list).filter((row) => !isShared(row));
-      return kept.length === 0 ? '' : `${title}:\n${kept.map(({ source }) => source).join('')}\n`;
-    });
+    const own = help
+      .replace(PURPOSE, '')
+      .replace(REPEATED, '')
+      .replace(LIST, (_, title: string, list: string) => {
+        const kept = parseRows(list).filter((row) => !isShared(row));
+        return kept.length === 0 ? '' : `${title}:\n${kept.map(({ source }) => source).join('')}\n`;
+      });
     const names = sharedFlagsOf(command);
     return `## ${command}\n\n\`\`\`text\n${own}\`\`\`\n${names && `\n[Shared flags](#shared-flags): ${names}\n`}`;
   });

@@ -12,6 +12,8 @@ import { resultStatusOfReads } from '#app/tick/tick.ts';
 import { hashNamespaceNotes } from '#core/checks/hash-namespace.ts';
 import { type ForecastWindow, forecastSchedules, type ScheduleForecast } from '#core/forecast/forecast.ts';
 import { toForecastDocument } from '#core/forecast/forecast-document.ts';
+import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
+import { sameValue } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { formatLocal, offsetAt, type Zone } from '#core/time/zone.ts';
@@ -95,6 +97,16 @@ function guessedHashNotices({ objects }: Input, forecasts: readonly ScheduleFore
   return note === undefined ? [] : [notice(`${note.what}; ${note.fix}`)];
 }
 
+/** An unknown key that stops its schedule has an error, which includes the text of its warning. */
+function withoutRepeatedKeys(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  const errors = diagnostics.filter(isError);
+  return diagnostics.filter(
+    ({ code, object, what }) =>
+      code !== 'UnknownKey' ||
+      !errors.some((one) => one.what.includes(`${what};`) && sameValue(one.object, object)),
+  );
+}
+
 /** Forecasts upcoming slots. */
 export async function next(call: Call<NextOptions>): Promise<NextResult> {
   const { ref: store, options } = call;
@@ -108,7 +120,7 @@ export async function next(call: Call<NextOptions>): Promise<NextResult> {
     const forecasts = zone === undefined ? own : own.map((schedule) => shownIn(zone, schedule));
     return {
       status: resultStatusOfReads(evaluation),
-      diagnostics: changeSet.diagnostics,
+      diagnostics: withoutRepeatedKeys(changeSet.diagnostics),
       forecasts,
       now,
       document: () => toForecastDocument(forecasts, now),

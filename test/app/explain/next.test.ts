@@ -97,4 +97,21 @@ describe('next', () => {
     const { stdout } = await runMinutehand(['next', '-f', '.', '--now', NOW], { cwd });
     expect(stdout).toMatch(/^No next slot for EtcdDefragPolicy vault-a\/bad: .+\.\n$/);
   });
+
+  test('reports a mistyped key that stops a schedule once, and adds no full stop to the suggestion', async () => {
+    const withKey = (name: string, key: string) =>
+      cronJob(name, {
+        metadata: {
+          annotations: { 'minutehand.dev/scheduler': 'minutehand', [`minutehand.dev/${key}`]: '1h' },
+        },
+        spec: { suspend: true },
+      });
+    const cwd = await temporaryFolder({ 'a.json': list(withKey('a', 'exept'), withKey('b', 'alert-aftr')) });
+    const { stdout, stderr } = await runMinutehand(['next', '-f', '.', '--now', NOW], { cwd });
+    expect(stdout).toContain('did you mean minutehand.dev/except?\n');
+    expect(stderr.match(/unknown annotation minutehand.dev\/[\w-]+/g)).toEqual([
+      'unknown annotation minutehand.dev/exept',
+      'unknown annotation minutehand.dev/alert-aftr',
+    ]);
+  });
 });

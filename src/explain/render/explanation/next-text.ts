@@ -96,7 +96,10 @@ export function nextSlotsText(
   const listed = rows.length === 0 ? [] : table(head, lines, options);
   const none = schedules
     .filter(({ slots }) => slots.length === 0)
-    .map(({ key, why = '' }) => `No next slot for ${objectText(key)}: ${escapeText(why)}.`);
+    .map(
+      ({ key, why = '' }) =>
+        `No next slot for ${objectText(key)}: ${escapeText(why)}${why.endsWith('?') ? '' : '.'}`,
+    );
   const gap = listed.length > 0 && none.length > 0 ? [''] : [];
   const notes = [...none, ...incompleteLines(options)].map((line) => fitLine(line, options));
   return `${[...listed, ...gap, ...notes].join('\n')}\n`;
