@@ -13,6 +13,13 @@ const LIST = /^(Flags|[A-Z][\w ]+ flags|Environment|Files):\n((?: .*\n)+)\n/gm;
 /** The first line of a help page, which the table of commands has. */
 const PURPOSE = /^.*\n\n(?=Usage:)/;
 
+/** The exit codes of the commands that only report, which the introduction states once. */
+const REPORT_CODES = `Exit codes:
+  0   success
+  1   no schedule could be read, or the named object was not found
+  3   some files, lists or schedules could not be read
+`;
+
 /** The lines that many help pages repeat, and that the introduction states once. */
 const REPEATED =
   /^ {2}64 {2}invalid command line or configuration\n|^Argument:\n {2}KIND\/NAME +KIND is a plural.*\n +also accepted\n\n/gm;
@@ -71,6 +78,7 @@ async function cliReference(): Promise<string> {
     const own = help
       .replace(PURPOSE, '')
       .replace(REPEATED, '')
+      .replace(`\n${REPORT_CODES}`, '')
       .replace(LIST, (_, title: string, list: string) => {
         const kept = parseRows(list).filter((row) => !isShared(row));
         return kept.length === 0 ? '' : `${title}:\n${kept.map(({ source }) => source).join('')}\n`;
@@ -86,7 +94,8 @@ Each section is the output of \`minutehand COMMAND --help\`, without the
 [flags that several commands share](#shared-flags). Flags take precedence over the
 [configuration file](configuration.md), but \`-A\`, \`-n\` and \`-l\` [only narrow an installation](connecting.md#what-a-command-covers).
 
-Every command exits with 64 for an invalid command line or configuration. In \`KIND/NAME\` or \`KIND NAME\`, the kind is a plural, singular or
+Every command exits with 64 for an invalid command line or configuration. If a command reads schedules and lists no exit codes, it exits with 1 if it
+can read none or the named object is missing, and with 3 if some files, lists or schedules cannot be read. In \`KIND/NAME\` or \`KIND NAME\`, the kind is a plural, singular or
 short name, or \`kind.group\`, in any case.
 
 | Command | Purpose |
