@@ -72,7 +72,9 @@ async function cliReference(): Promise<string> {
     const links = whole.map(
       ([title]) => `[${title.toLowerCase()}](#${title.toLowerCase().replaceAll(' ', '-')})`,
     );
-    return [...links, ...[...own.difference(covered)].map((name) => `\`${name}\``)].join(', ');
+    return [...links, ...[...own].filter((name) => !covered.has(name)).map((name) => `\`${name}\``)].join(
+      ', ',
+    );
   }
   const sections = pages.map(({ command, help }) => {
     const own = help
