@@ -421,7 +421,7 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
     test('version 17 programs warn and restore, but fail the restore test', async () => {
       const { PATH } = server.env;
       const db = await backUp(old, RICH, { PATH });
-      expect(db.warnings).toMatch(/^warning: .*postgres:15/);
+      expect(db.warnings).toMatch(/^warning: .*serverVersion to "15"/);
       for (const env of [{}, MERGE]) {
         await db.sql(WRITES);
         await db.restoresExactly(env);
@@ -430,7 +430,9 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
     });
 
     test('version 15 programs fail the backup of a version 17 server', async () => {
-      expect(failed(await server.script('dump', { PATH: old.env.PATH }))).toMatch(/server is 17.*image/);
+      expect(failed(await server.script('dump', { PATH: old.env.PATH }))).toMatch(
+        /server is 17.*serverVersion to "17"/,
+      );
     });
   });
 });
