@@ -5,6 +5,7 @@ import { lookUp, objectsIn } from '#app/session/load/list.ts';
 import type { Session } from '#app/session/load/session.ts';
 import { notice, rejected } from '#app/session/result.ts';
 import { CHOSEN_BACKUP_ANNOTATION } from '#backups/api/annotations.ts';
+import { resolveBackupClass } from '#backups/api/backup-class.ts';
 import { orderPhase } from '#backups/api/order-phase.ts';
 import {
   annotatedParameters,
@@ -15,7 +16,7 @@ import {
 import { isOfSameApplication } from '#backups/api/plan-backups.ts';
 import { isQueueReason, NO_DATABASE, readyReasonOf } from '#backups/api/ready-reasons.ts';
 import { applicationIn } from '#backups/api/reference.ts';
-import { BACKUP, BACKUP_JOB, PLAN } from '#backups/api/resources.ts';
+import { BACKUP, BACKUP_CLASS, BACKUP_JOB, PLAN } from '#backups/api/resources.ts';
 import { isOpenOrder } from '#backups/restore/open-restores.ts';
 import { type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
 import { undoName } from '#backups/restore/undo-backup.ts';
@@ -193,14 +194,37 @@ function describeUndo(
   return { state: 'taken', backup: name, restores, lacking };
 }
 
-function assertNothingIsOverlooked(
-  { backup }: RestoreRequest,
+/** The parameter `databases` with which the Plan has looked for data. Throws if that is unknown. */
+async function selectionOf(
+  session: Session,
+  { backup, target }: RestoreRequest,
+  plan: KubeObject,
+): Promise<string | undefined> {
+  const annotated = annotatedParameters(plan)['databases'];
+  if (annotated !== undefined) return annotated;
+  const name = textMember(plan.spec, 'backupClassName') ?? '';
+  const read = await lookUp(session, { type: BACKUP_CLASS, namespace: '', name });
+  const entry = read.state === 'found' ? resolveBackupClass(read, target) : undefined;
+  if (entry?.state !== 'matched')
+    throw rejected(
+      `BackupClass ${name} could not be read, so the server may have databases that it leaves out`,
+    );
+  return entry.parameters['databases'] ?? recordedParameters(backup.object)['databases'];
+}
+
+/** A backup that has found no database proves nothing about those that it has not looked for. */
+async function assertNothingIsOverlooked(
+  session: Session,
+  request: RestoreRequest,
   plan: KubeObject,
   parameters: Parameters,
-): void {
+): Promise<void> {
   const { name } = plan.metadata;
-  const selection = annotatedParameters(plan)['databases'] ?? recordedParameters(backup.object)['databases'];
-  const unselected = unselectedDatabases(backup, selection, parameters);
+  const unselected = unselectedDatabases(
+    request.backup,
+    await selectionOf(session, request, plan),
+    parameters,
+  );
   if (unselected.length > 0)
     throw rejected(
       `Plan ${name} leaves out ${listed(unselected)}, which the restore would overwrite if the server has it`,
@@ -225,7 +249,7 @@ export async function backUpTarget(
   const isEmpty = readyReasonOf(job) === NO_DATABASE;
   // Its failed Job would otherwise stay for days, and raise the cluster's own alerts.
   if (isEmpty) await store.delete(BACKUP_JOB, keyOf(job), preconditionOf(job));
-  if (isEmpty) assertNothingIsOverlooked(request, plan, parameters);
+  if (isEmpty) await assertNothingIsOverlooked(session, request, plan, parameters);
   const backup = isEmpty ? undefined : await backupOf(session, job);
   if (!options.despiteRunning) await awaitOtherBackups(session, request, options);
   if (backup === undefined) return { undo: { state: 'not-needed' } };

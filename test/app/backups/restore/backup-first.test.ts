@@ -169,6 +169,19 @@ test.concurrent.each([
   },
 );
 
+test.concurrent("if the class now names only a missing database, the Backup's own are not overwritten", async () => {
+  const site = Object.assign(await withBackup(), { dump: { exitCode: 66 } });
+  const backupClass = structuredClone(site.first('BackupClass'));
+  for (const { parameters } of backupClass.spec.strategies) parameters.databases = 'billing';
+  site.put(backupClass);
+  const { code, stderr } = await site.command(FIRST);
+  expect([code, stderr, site.restoredBackups()]).toEqual([
+    1,
+    expect.stringContaining('leaves out orders'),
+    [],
+  ]);
+});
+
 test.concurrent.each([
   ['an interruption', '', true],
   ['a timeout', ' --wait 1s', false],
