@@ -154,18 +154,22 @@ function scheduleOf(
     history: historyPoolsOf(own),
     recordedSuccess: results.success,
     recordedFailures: results.failures,
-    ...(own.retention && {
-      forecastRetention: (successes) => forecastRetention(object, spec, context, successes),
-    }),
-    ...(verify && { nextRestoreTest: (last) => (verify === 'each' ? undefined : firstAfter(verify, last)) }),
     findings: isPaused && ignoresPause ? [...anchor.findings, IGNORED_SUSPENSION] : anchor.findings,
     lanes: () => [
       { group: BACKUP_CLASS.group, kind: BACKUP_CLASS.kind, namespace: '', name: spec.backupClassName },
     ],
     absent: () => absentBackupReferents(spec, namespace, referents),
-    restoreEvidence: (inquiry) => restoreEvidence(object, own, context, inquiry),
-    restoreTests: () =>
-      knownBackupsOf(referents, namespace, name).flatMap((one) => verificationOf(one).verification ?? []),
+    backups: {
+      restoreEvidence: (inquiry) => restoreEvidence(object, own, context, inquiry),
+      restoreTests: () =>
+        knownBackupsOf(referents, namespace, name).flatMap((one) => verificationOf(one).verification ?? []),
+      ...(own.retention && {
+        forecastRetention: (successes) => forecastRetention(object, spec, context, successes),
+      }),
+      ...(verify && {
+        nextRestoreTest: (last) => (verify === 'each' ? undefined : firstAfter(verify, last)),
+      }),
+    },
     readRun: (run) => readRun(run, object),
     judged: () => (historyPoolsOf(own).length === 0 ? () => true : prunableRunFilter(referents, namespace)),
     isRunName: (run, slot) => run === minuteRunName(name, slot),

@@ -26,10 +26,8 @@ const ON_A_PLAN = afterFinding('warning', {
 });
 
 /** Reports the annotation on a kind that cannot wait. */
-function unsupportedKind({ object: { kind }, restoreEvidence }: Schedule): Finding {
-  // Only a schedule that takes backups has restore tests, and so `restoreEvidence`.
-  const isPlan = restoreEvidence !== undefined;
-  if (isPlan) return ON_A_PLAN;
+function unsupportedKind({ object: { kind }, backups }: Schedule): Finding {
+  if (backups !== undefined) return ON_A_PLAN;
   return afterFinding('warning', {
     what: `has no effect on the kind ${kind}`,
     fix: 'remove it; only a CronJob can wait for a success',

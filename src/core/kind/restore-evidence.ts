@@ -51,7 +51,7 @@ export interface RestoreEvidence {
   readonly hasOnlyDips?: boolean | undefined;
 }
 
-/** The input that a health check passes to `Schedule.restoreEvidence`. */
+/** The input that a health check passes to `ScheduleBackups.restoreEvidence`. */
 export interface RestoreInquiry {
   readonly lastSuccess: Instant | undefined;
   /** The input may leave out Backups that exist. */

@@ -5,7 +5,7 @@ import type { PoolState, RunLaunch } from './state.ts';
 
 /** Makes a test due after a successful run, unless the next test has a time of its own. */
 export function requestTest({ tests }: PoolState, run: RunLaunch, tick: Instant): void {
-  if (run.line?.schedule?.nextRestoreTest === undefined) return;
+  if (run.line?.schedule?.backups?.nextRestoreTest === undefined) return;
   const test = tests.get(run.line) ?? { run, dueAt: undefined, isQueued: false, endsAt: 0 };
   test.dueAt ??= tick;
   tests.set(run.line, test);
@@ -16,7 +16,7 @@ export function queueDueTests({ tests, queued }: PoolState, tick: Instant): void
   for (const [line, test] of tests) {
     if (test.dueAt === undefined || test.dueAt > tick || test.isQueued || test.endsAt > tick) continue;
     test.isQueued = true;
-    test.dueAt = line.schedule?.nextRestoreTest?.(tick);
+    test.dueAt = line.schedule?.backups?.nextRestoreTest?.(tick);
     queued.push({ ...test.run, since: tick, test });
   }
 }

@@ -1,7 +1,8 @@
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntries, decidedEntry } from '#core/forecast/entries.ts';
-import type { RetentionForecast, ScheduleKind, Settings } from '#core/kind/kind.ts';
+import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
+import type { RetentionForecast } from '#core/kind/schedule-backups.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { Verdict } from '#core/model/verdict.ts';
@@ -197,6 +198,8 @@ function concluded(
     account,
     queued: [...line.queued.values()].sort((a, b) => b.longestSeconds - a.longestSeconds),
     idle: isIdle ? verdict : undefined,
-    retention: line.schedule?.forecastRetention?.(end === 'succeeded' ? ends.filter((at) => at < until) : []),
+    retention: line.schedule?.backups?.forecastRetention?.(
+      end === 'succeeded' ? ends.filter((at) => at < until) : [],
+    ),
   });
 }

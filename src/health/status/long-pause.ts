@@ -46,7 +46,7 @@ export function findBackupPause(
   const { schedule, decision } = entry;
   const timing = timingOf(decision);
   const isSuspended = health.reason === 'Suspended';
-  if (schedule.restoreEvidence === undefined || timing === undefined) return undefined;
+  if (schedule.backups === undefined || timing === undefined) return undefined;
   if (!isSuspended && !timing.calendar?.exclusions.length) return undefined;
   const after = later(lastActiveSlot(entry, context) ?? health.lastSuccess, createdAt(schedule.object));
   if (after === undefined) return undefined;
@@ -77,6 +77,6 @@ export function findSuspension(
 ): Pause | undefined {
   if (typeof suspension !== 'number' || now - suspension < LONG_PAUSE_SECONDS) return undefined;
   const own = asDecidedEntry(entry);
-  if (own?.schedule.restoreEvidence !== undefined) return undefined;
+  if (own?.schedule.backups !== undefined) return undefined;
   return { since: suspension, isSuspended: true, isBackup: false, isForecastOnly: own === undefined };
 }

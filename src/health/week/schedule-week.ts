@@ -92,8 +92,8 @@ export function scheduleWeek(
   const created = createdAt(object);
   const tally = tallyWeek(allSeries, week, created, stops);
   const isCreatedAfterWeek = created !== undefined && created >= week.to;
-  // `asDecidedEntry` leaves out the forecast-only kinds. Of the others, only a Plan has `restoreEvidence`.
-  const canHaveRestoreTests = asDecidedEntry(entry)?.schedule.restoreEvidence !== undefined;
+  // `asDecidedEntry` leaves out the forecast-only kinds. Of the others, only a Plan has `backups`.
+  const canHaveRestoreTests = asDecidedEntry(entry)?.schedule.backups !== undefined;
   return {
     ...tally,
     key,

@@ -136,7 +136,7 @@ export function mergeEffects(
 ): MergeEffects {
   const pruned = (side: DiffedSchedule | undefined): readonly ObjectKey[] => [
     ...deletesOf(side, false),
-    ...(asDecidedEntry(side?.entry)?.schedule.forecastRetention?.([]).deletedExisting ?? []),
+    ...(asDecidedEntry(side?.entry)?.schedule.backups?.forecastRetention?.([]).deletedExisting ?? []),
   ];
   const isGone = before !== undefined && after === undefined;
   const going = (isDone: boolean): readonly ObjectKey[] =>
