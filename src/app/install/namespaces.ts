@@ -5,6 +5,7 @@
  * - `config.namespaces` says what the ticks watch. A deleted namespace there is an error, which the user must fix.
  */
 
+import { type ClusterChoice, commandText } from '#app/session/command-text.ts';
 import { ALL_NAMESPACES } from '#app/session/load/installation.ts';
 import { objectsIn } from '#app/session/load/list.ts';
 import type { OpenedStore } from '#app/session/ports.ts';
@@ -13,7 +14,6 @@ import type { JsonObject } from '#core/object/object.ts';
 import { scalarTextsAt } from '#core/object/value-at.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { NAMESPACE, readIfExists } from './cluster.ts';
-import { type ClusterChoice, commandText } from './commands.ts';
 import { RELEASE } from './helm.ts';
 import type { ValueFlags } from './values.ts';
 

@@ -7,6 +7,7 @@
  * The program is Minutehand's own code. It is stored in ConfigMaps, unless the user runs an image that contains it.
  */
 
+import type { ClusterChoice } from '#app/session/command-text.ts';
 import { ALL_NAMESPACES } from '#app/session/load/installation.ts';
 import type { OpenedStore, Ports } from '#app/session/ports.ts';
 import { invalidOptions, type Notice, notice } from '#app/session/result.ts';
@@ -22,7 +23,6 @@ import { omit } from '#review/repository/fields/copies.ts';
 import { BUILT_CHART, type ProgramArchive, packProgram } from '#source/program-archive.ts';
 import { type ChatChanges, compareChats } from './chats.ts';
 import { hasForeignBackupApi } from './cluster.ts';
-import type { ClusterChoice } from './commands.ts';
 import { type Helm, helmError, RELEASE } from './helm.ts';
 import { type Manifest, podNamespacesOf, readManifest, requiredNamespacesOf } from './manifest.ts';
 import { assertNamespacesExist, dropDeletedNamespaces } from './namespaces.ts';

@@ -3,7 +3,8 @@
 import { type ClusterTest, testInCluster, unstartedTest } from '#app/health/notify/cluster-test.ts';
 import { sinkNames } from '#app/health/notify/delivery-text.ts';
 import type { TestHost } from '#app/health/notify/run-test-job.ts';
-import { testCommand } from '#app/health/notify/test-installation.ts';
+import { testArguments } from '#app/health/notify/test-installation.ts';
+import { commandText } from '#app/session/command-text.ts';
 import type { SinkSettings } from '#app/session/config/config.ts';
 import { findInstallationIn } from '#app/session/load/cluster-installation.ts';
 import type { ClusterOptions } from '#app/session/ports.ts';
@@ -49,11 +50,11 @@ export function testNotices(
     return notice(`${subject} failed: ${sink.error}`, 'error');
   });
   const names = failed.map(({ name }) => name);
-  const command = testCommand({
-    cluster: { kind: 'cluster', kubeconfig, context },
-    namespace: RELEASE,
-    names,
-  });
+  const command = commandText(
+    { kubeconfig, context },
+    'minutehand',
+    testArguments({ namespace: RELEASE, names }),
+  );
   const wasJobAccepted = admitted && !unstarted;
   const hasSlackFailed = wasJobAccepted && names.includes(SLACK_SINK);
   const replacement = hasSlackFailed ? [notice(REPLACE_URL)] : [];

@@ -12,13 +12,13 @@
  * `purpose` is always the opening of the advice, such as "to undo it".
  */
 
+import { type ClusterChoice, commandText } from '#app/session/command-text.ts';
 import { hasGaps, objectsIn } from '#app/session/load/list.ts';
 import { MinutehandError, type Notice, notice } from '#app/session/result.ts';
 import { type Handover, handoverOf } from '#core/kind/handover.ts';
 import { compareKeys, keyText } from '#core/object/key.ts';
 import type { JsonObject, ObjectKey } from '#core/object/object.ts';
 import { memberAt, scalarTextsAt } from '#core/object/value-at.ts';
-import { type ClusterChoice, commandText } from './commands.ts';
 import { conflictArguments, isHelm3, RELEASE } from './helm.ts';
 import { objectsOnlyIn, readManifest, requiredNamespacesOf } from './manifest.ts';
 import { creationCommands, findMissingNamespaces } from './namespaces.ts';

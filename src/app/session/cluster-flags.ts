@@ -2,7 +2,7 @@ import type { ClusterOptions } from './ports.ts';
 
 const OPTIONS = ['kubeconfig', 'context', 'cluster', 'user', 'as'] as const;
 
-type ClusterSelection = Pick<ClusterOptions, (typeof OPTIONS)[number]>;
+export type ClusterSelection = Pick<ClusterOptions, (typeof OPTIONS)[number]>;
 type Flag = readonly [flag: string, value: string];
 
 /** The user's flags that select the cluster, such as `--context prod`, to repeat in a suggested command. */

@@ -20,21 +20,19 @@ interface FollowerSlot {
 }
 
 /**
- * Returns the time at which the follower's next slot has taken over from the due one, or undefined if it has not.
+ * The time at which a follower's next slot takes over from a held one: when the run that it needs is due. Undefined if
+ * both slots need the same run.
  *
  * `extract` runs at 03:00 and failed on Monday, so Monday's slot of `load` at 04:00 is still held. Tuesday's success at
  * 03:11 would start `load` twice: at once for Monday, and at 04:00. So from 03:00 on, Monday's slot stays held.
  */
-function takeoverTime(
-  predecessor: ScheduleRuns,
-  { slot, next, now, graceSeconds }: FollowerSlot,
+export function takeoverTime(
+  slot: Instant,
+  next: Instant,
+  needed: (slot: Instant) => Instant | undefined,
 ): Instant | undefined {
-  if (next === undefined) return undefined;
-  // Nothing takes over from a slot that is on time. If `load` runs at 02:59, a tick at 03:00:05 must not drop it.
-  if (now - slot <= graceSeconds) return undefined;
-  const neededByNext = neededSlot(predecessor, next);
-  const needsNewRun = neededByNext > neededSlot(predecessor, slot);
-  return needsNewRun && neededByNext <= now ? neededByNext : undefined;
+  const neededByNext = needed(next);
+  return neededByNext === needed(slot) ? undefined : neededByNext;
 }
 
 /**
@@ -44,11 +42,15 @@ function takeoverTime(
 export function holdByRuns(
   label: string,
   predecessor: ScheduleRuns,
-  follower: FollowerSlot,
+  { slot, next, now, graceSeconds }: FollowerSlot,
 ): PredecessorHold | undefined {
-  const takeover = takeoverTime(predecessor, follower);
-  if (takeover !== undefined) return heldForNextSlot(label, takeover, stateOf(predecessor, takeover));
-  const needed = neededSlot(predecessor, follower.slot);
+  // Nothing takes over from a slot that is on time. If `load` runs at 02:59, a tick at 03:00:05 must not drop it.
+  if (next !== undefined && now - slot > graceSeconds) {
+    const takeover = takeoverTime(slot, next, (one) => neededSlot(predecessor, one));
+    if (takeover !== undefined && takeover <= now)
+      return heldForNextSlot(label, takeover, stateOf(predecessor, takeover));
+  }
+  const needed = neededSlot(predecessor, slot);
   const state = stateOf(predecessor, needed);
   return state === 'succeeded' ? undefined : heldBy(label, needed, state);
 }

@@ -35,8 +35,8 @@ export interface SeriesView {
   readonly passedOver: Instant | undefined;
   /** The slot that this tick has found past its deadline. */
   readonly expired: Instant | undefined;
-  /** Whether no tick will start the slot, because it had passed when they first saw the edit that added it. */
-  readonly isNeverDue?: (slot: Instant) => boolean;
+  /** Whether an edit added the slot, and the first tick after that edit came too late to start it. */
+  readonly isAddedByEdit?: (slot: Instant) => boolean;
   /** The last success in the status, its duration, and the numbers of all runs. */
   readonly success: Instant | undefined;
   readonly successSeconds: number | undefined;

@@ -59,7 +59,7 @@ function progressAfterEdit(series: SeriesHistory, view: SeriesView): Progress {
 /** Returns undefined if the slot may still get a run. */
 function idleRecord(slot: Instant, records: readonly SlotRecord[], view: SeriesView): SlotRecord | undefined {
   const { now, handled, tolerance } = view;
-  const isGivenUp = slot === view.expired || view.isNeverDue?.(slot);
+  const isGivenUp = slot === view.expired || view.isAddedByEdit?.(slot);
   const isPast = (view.next(slot) ?? Infinity) <= now || now - slot > tolerance || isGivenUp;
   const proved = isPast || slot <= handled ? view.whyNoRun(slot, records) : undefined;
   if (proved === undefined && slot > handled && now - slot <= 2 * tolerance) return undefined;

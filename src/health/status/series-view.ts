@@ -159,7 +159,7 @@ function byGroup(
 function wouldKeepRun({ schedule }: Entry, slot: Instant, records: readonly SlotRecord[]): boolean {
   if (schedule.ttlSeconds !== undefined || schedule.concurrency === 'Replace') return false;
   // Retention deletes the runs of old Backups, and may keep only one.
-  const retention = schedule.forecastRetention ? [{ phases: ['succeeded'], limit: 1 }] : [];
+  const retention = schedule.backups?.forecastRetention ? [{ phases: ['succeeded'], limit: 1 }] : [];
   return [...schedule.history, ...retention].every(({ phases, limit }) => {
     const newer = records.filter(
       (one) => phases.some((phase) => phase === one.outcome) && (one.startedAt ?? one.slot) >= slot,
@@ -260,7 +260,7 @@ export function viewOf(series: RunSeries, assessed: Assessed): SeriesView {
     handled: series.handled ?? createdAt(series.object) ?? now,
     passedOver: (applied?.expired ?? applied?.superseded)?.oldest,
     expired: applied?.code === 'expired' ? applied.slot : undefined,
-    isNeverDue: (slot) => isAddedByEdit(assessed.entry, slot),
+    isAddedByEdit: (slot) => isAddedByEdit(assessed.entry, slot),
     success: series.recordedSuccess,
     successSeconds: series.recordedSeconds,
     totals: series.totals,

@@ -1,4 +1,3 @@
-import type { Json } from '#core/object/object.ts';
 import {
   isAbsent,
   type ObjectField,
@@ -21,7 +20,6 @@ import {
 } from './read-scalar.ts';
 import { escapeForMessage } from './shown-value.ts';
 
-const UNITS: ReadonlySet<string> = new Set(['', 'm', 'k', 'M', 'G', 'Ki', 'Mi', 'Gi', 'Ti']);
 const PULL_POLICIES = ['Always', 'IfNotPresent', 'Never'] as const;
 
 /** Since Kubernetes 1.34, a variable name can be any printable ASCII except `=`. */
@@ -64,22 +62,6 @@ function checkAmounts(amounts: ObjectField | undefined): void {
   }
 }
 
-/** Fast path for integers with the same unit. Returns undefined for other pairs. */
-function exceedsPlainly(request: string, limit: string): boolean | undefined {
-  const asked = Number.parseInt(request, 10);
-  const most = Number.parseInt(limit, 10);
-  const unit = request.slice(String(asked).length);
-  if (!UNITS.has(unit) || limit.slice(String(most).length) !== unit) return undefined;
-  return Math.max(asked, most) <= Number.MAX_SAFE_INTEGER ? asked > most : undefined;
-}
-
-function exceeds(request: Json | undefined, limit: Json | undefined): boolean {
-  if (request === limit || limit === undefined) return false;
-  const plainly =
-    typeof request === 'string' && typeof limit === 'string' ? exceedsPlainly(request, limit) : undefined;
-  return plainly ?? exceedsQuantity(request, limit);
-}
-
 function checkResources(resources: ObjectField | undefined): void {
   if (resources === undefined) return;
   const limits = readObject(resources, 'limits');
@@ -90,7 +72,7 @@ function checkResources(resources: ObjectField | undefined): void {
   for (const resource of Object.keys(requests.value)) {
     const value = requests.value[resource] ?? 0;
     const limit = limits.value[resource];
-    if (!exceeds(value, limit)) continue;
+    if (!exceedsQuantity(value, limit)) continue;
     const detail = `must be less than or equal to ${escapeForMessage(resource)} limit of ${limit}`;
     reportInvalid(requests, [resource], value, detail);
   }

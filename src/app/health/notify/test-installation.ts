@@ -4,7 +4,7 @@
  * that flag, `explainTest` only says how to do so.
  */
 
-import { clusterFlagsOf } from '#app/session/cluster-flags.ts';
+import { commandText } from '#app/session/command-text.ts';
 import { NO_CONFIG, type SinkSettings } from '#app/session/config/config.ts';
 import { findInstallation, findInstallationIn } from '#app/session/load/cluster-installation.ts';
 import type { FoundInstallation, Installation } from '#app/session/load/installation.ts';
@@ -26,12 +26,10 @@ export interface TestTarget {
 
 const LOCAL_TEST = 'to test the sinks of a file from this machine, pass `config`';
 
-/** Builds the command that runs this test, for the user to paste. */
-export function testCommand({ cluster, namespace, names }: TestTarget): string {
-  const ofCluster = clusterFlagsOf(cluster).map(([flag, value]) => shell`${flag} ${value}`);
-  const ofNamespace = namespace === undefined ? [] : [shell`-n ${namespace}`];
-  const ofSinks = names.map((name) => shell`--sink ${name}`);
-  return ['minutehand notify test --in-cluster', ...ofSinks, ...ofNamespace, ...ofCluster].join(' ');
+/** The arguments of the command that runs this test. */
+export function testArguments({ namespace, names }: Omit<TestTarget, 'cluster'>): readonly string[] {
+  const ofNamespace = namespace === undefined ? [] : ['-n', namespace];
+  return ['notify', 'test', '--in-cluster', ...names.flatMap((name) => ['--sink', name]), ...ofNamespace];
 }
 
 /**
@@ -107,7 +105,7 @@ async function withInstalledSinks<R>(
 export function explainTest(ports: Ports, target: TestTarget): Promise<never> {
   return withInstalledSinks(ports, target, async ({ installation, sinks }) => {
     const problem = `nothing was sent, because the installation ${installation.name} keeps its URLs in the cluster`;
-    const fix = `to test ${sinkNames(sinks)} from there, run ${testCommand(target)}`;
+    const fix = `to test ${sinkNames(sinks)} from there, run ${commandText(target.cluster, 'minutehand', testArguments(target))}`;
     throw invalidOptions(problem, [fix, ...helmAdvice(installation)]);
   });
 }

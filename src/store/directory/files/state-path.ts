@@ -1,3 +1,4 @@
+import querystring from 'node:querystring';
 import type { ObjectKey } from '#core/object/object.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { sha256 } from '#store/directory/digest.ts';
@@ -55,10 +56,7 @@ export function objectPath(key: ObjectKey): string {
 export function namespaceOfDirectory(directory: string): string | undefined {
   const name = directory.slice(directory.lastIndexOf('/') + 1);
   if (name === NO_NAMESPACE) return '';
-  const bytes = name.replace(/%[0-9A-F]{2}/g, (coded) =>
-    String.fromCharCode(Number.parseInt(coded.slice(1), 16)),
-  );
-  const text = Buffer.from(bytes, 'latin1').toString();
+  const text = querystring.unescape(name);
   return encodeAvoiding(NO_NAMESPACE, text) === name ? text : undefined;
 }
 

@@ -5,6 +5,7 @@
  * or has ended. Each schedule of a chain gets a forecast, a `ChainLink`, which asks its predecessor's forecast in turn.
  */
 
+import { takeoverTime } from '#core/after/hold-by-runs.ts';
 import type { Predecessor } from '#core/after/predecessor.ts';
 import { timingOf } from '#core/decide/entry-timing.ts';
 import { type AnyEntry, asDecidedEntry } from '#core/forecast/entries.ts';
@@ -79,18 +80,6 @@ function openLink(
   }
 
   /**
-   * The time at which the next slot takes over from a held one, as `takeoverTime` decides in a tick. If the next slot
-   * needs a new run of the predecessor, that is when that run is due. If both need the same run, it is the next slot itself.
-   */
-  function takeoverOf(slot: Instant): Instant | undefined {
-    const next = firstAfter(timing, slot);
-    if (next === undefined) return undefined;
-    const neededByNext = predecessor?.needed(next);
-    const needsNewRun = neededByNext !== predecessor?.needed(slot);
-    return needsNewRun ? neededByNext : next;
-  }
-
-  /**
    * Whether a slot is released by its deadline, and before the next slot takes over.
    *
    * `extract` is daily, and frozen from Monday to Wednesday. Thursday's run still releases Monday's slot of a weekly
@@ -99,8 +88,9 @@ function openLink(
   function isInTime(slot: Instant, releasedAt: Instant): boolean {
     if (releasedAt === slot) return true;
     if (releasedAt > slot + deadlineSeconds) return false;
-    const takeover = takeoverOf(slot);
-    return takeover === undefined || releasedAt < takeover;
+    const next = firstAfter(timing, slot);
+    if (next === undefined) return true;
+    return releasedAt < (takeoverTime(slot, next, (one) => predecessor?.needed(one)) ?? next);
   }
 
   function isReleased(slot: Instant): boolean {

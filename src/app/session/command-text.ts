@@ -1,14 +1,14 @@
-/** Builds commands for the user to paste. They repeat the user's `--kubeconfig` and `--context`. */
+/** Builds commands for the user to paste. They repeat the user's flags that select the cluster. */
 
-import { clusterFlagsOf } from '#app/session/cluster-flags.ts';
 import { shellQuote } from '#core/text/shell-quote.ts';
+import { type ClusterSelection, clusterFlagsOf } from './cluster-flags.ts';
 
 export interface ClusterChoice {
   readonly kubeconfig: string | undefined;
   readonly context: string | undefined;
 }
 
-export function clusterArguments(cluster: ClusterChoice, program: string): readonly string[] {
+export function clusterArguments(cluster: ClusterSelection, program: string): readonly string[] {
   return clusterFlagsOf(cluster).flatMap(([flag, value]) => {
     const isHelmContext = program === 'helm' && flag === '--context';
     return [isHelmContext ? '--kube-context' : flag, value];
@@ -16,7 +16,7 @@ export function clusterArguments(cluster: ClusterChoice, program: string): reado
 }
 
 export function commandText(
-  cluster: ClusterChoice,
+  cluster: ClusterSelection,
   program: 'helm' | 'kubectl' | 'minutehand',
   args: readonly string[],
 ): string {
