@@ -18,7 +18,7 @@ COPY LICENSE /app/
 RUN ln -s /app/minutehand.mjs /usr/local/bin/minutehand
 CMD ["minutehand", "--help"]
 
-# The compile cache is specific to a Node version and a user. Filling it here lets a tick use it on a read-only disk.
+# The compile cache is specific to a Node version, its flags and a user. Filling it here lets a tick use it on a read-only disk.
 FROM gcr.io/distroless/nodejs24-debian13:nonroot AS cache
 WORKDIR /app
 COPY --from=build /src/dist ./
@@ -27,8 +27,8 @@ COPY examples/etcd-defrag /warm
 COPY examples/cluster/base/config.yaml /warm/config/
 ENV NODE_COMPILE_CACHE=/home/nonroot/cache
 USER 65532:65532
-RUN ["/nodejs/bin/node", "/app/minutehand.mjs", "plan", "-f", "/warm", "--config", "/warm/config/config.yaml"]
-RUN ["/nodejs/bin/node", "/app/minutehand.mjs", "reconcile", "-f", "/warm", "--config", "/warm/config/config.yaml", "--state", "/home/nonroot/state"]
+RUN ["/nodejs/bin/node", "--max-semi-space-size=4", "/app/minutehand.mjs", "plan", "-f", "/warm", "--config", "/warm/config/config.yaml"]
+RUN ["/nodejs/bin/node", "--max-semi-space-size=4", "/app/minutehand.mjs", "reconcile", "-f", "/warm", "--config", "/warm/config/config.yaml", "--state", "/home/nonroot/state"]
 
 FROM gcr.io/distroless/nodejs24-debian13:nonroot
 LABEL org.opencontainers.image.title="Minutehand"
@@ -43,6 +43,7 @@ ENV NODE_COMPILE_CACHE=/home/nonroot/cache
 # glibc's default threshold grows with each large buffer, and it then keeps the freed pages of long lists.
 ENV MALLOC_MMAP_THRESHOLD_=131072
 USER 65532:65532
-ENTRYPOINT ["/nodejs/bin/node", "/app/minutehand.mjs"]
+# V8 would otherwise reserve tens of MiB for new objects, out of a tick's small memory limit.
+ENTRYPOINT ["/nodejs/bin/node", "--max-semi-space-size=4", "/app/minutehand.mjs"]
 # One tick on the cluster that the pod runs in, with the permissions of its ServiceAccount.
 CMD ["reconcile"]

@@ -10,11 +10,16 @@ type Program = typeof import('./program.ts');
 /** How long an open connection, a DNS lookup or standard input may delay the exit. */
 const EXIT_GRACE_MS = 100;
 
-async function loadProgram(argv: readonly string[]): Promise<Program> {
+async function loadProgram(): Promise<Program> {
   if (typeof IS_BUILT === 'undefined') return import('./program.ts');
-  const { requireCached } = await import('./compile-cache.ts');
-  const command = argv.includes('--help') ? undefined : argv.find((word) => /^[a-z]+$/.test(word));
-  return requireCached(`${import.meta.dirname}/program.cjs`, command ?? 'help') as Program;
+  // An import of a built-in module would also load everything behind its lazy properties.
+  const { createRequire, enableCompileCache } = process.getBuiltinModule('node:module');
+  // Node's default is the shared temporary directory, where another user could plant code.
+  // NODE_COMPILE_CACHE and NODE_DISABLE_COMPILE_CACHE take precedence over this call.
+  const { XDG_CACHE_HOME, HOME } = process.env;
+  const caches = XDG_CACHE_HOME || (HOME && `${HOME}/.cache`);
+  if (caches) enableCompileCache(`${caches}/minutehand/compiled`);
+  return createRequire(import.meta.url)('./program.cjs');
 }
 
 async function main(argv: readonly string[]): Promise<number> {
@@ -24,7 +29,7 @@ async function main(argv: readonly string[]): Promise<number> {
     return EXIT.usage;
   }
   try {
-    const program = await loadProgram(argv);
+    const program = await loadProgram();
     const code = await program.runProgram(argv);
     // process.exit can deadlock with a V8 thread (nodejs/node#54918), so it is only the fallback.
     setTimeout(() => process.exit(), EXIT_GRACE_MS).unref();

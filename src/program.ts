@@ -4,7 +4,6 @@ import type { Io, Output } from '#cli/io.ts';
 import { runCli } from '#cli/run.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { nodePorts } from './node-ports.ts';
-import { disableTurbofan, limitHeapGrowth } from './v8-flags.ts';
 
 /** The exit code for unwritable output. For `reconcile`, the tick has still been applied. */
 const OUTPUT_FAILED_CODE = process.argv.includes('reconcile') ? 3 : 1;
@@ -93,10 +92,10 @@ async function writeText(path: string, text: string): Promise<void> {
   await writeWholeFile(resolve(path), text);
 }
 
-function processIo(onLargeList: () => void): Io {
+function processIo(): Io {
   const onPrompt = (text: string): boolean => process.stderr.write(`note: ${escapeText(text)}\n`);
   return {
-    ...nodePorts({ cwd: process.cwd(), env: process.env, stop: stop.signal, onLargeList, onPrompt }),
+    ...nodePorts({ cwd: process.cwd(), env: process.env, stop: stop.signal, onPrompt }),
     stdout: outputTo(process.stdout),
     stderr: outputTo(process.stderr),
     runtime: {
@@ -115,12 +114,7 @@ function processIo(onLargeList: () => void): Io {
 
 /** Runs the command line, and returns its exit code once the output is written. */
 export async function runProgram(argv: readonly string[]): Promise<number> {
-  const readsRepository = argv.some((word) => /^--repo(=|$)/.test(word));
-  if (readsRepository) limitHeapGrowth(true);
-  // Only a simulation has a hot loop.
-  if (readsRepository && !argv.includes('simulate')) disableTurbofan();
-  const io = processIo(() => limitHeapGrowth(readsRepository));
-  const code = await runCli(argv, io);
+  const code = await runCli(argv, processIo());
   await Promise.all([flush(process.stdout), flush(process.stderr)]);
   return outputFailed && code === 0 ? OUTPUT_FAILED_CODE : code;
 }

@@ -39,8 +39,8 @@ describe('the source files', () => {
     expect(filesWith(/\bshell: true|\bexecSync\(/)).toEqual([]);
   });
 
-  test('evaluate no text as code, except that the compile cache loads the bundle', () => {
-    expect(filesWith(EVALUATION)).toEqual(['src/compile-cache.ts']);
+  test('evaluate no text as code', () => {
+    expect(filesWith(EVALUATION)).toEqual([]);
   });
 
   test('contain no requests for pod exec, attach, proxy or port forwarding', () => {

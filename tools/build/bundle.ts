@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
@@ -10,7 +10,7 @@ import { sbomOf } from './sbom.ts';
 
 /*
  * Usage: node tools/build/bundle.ts --outfile=FILE
- * FILE is the entry point. It loads program.cjs, the bundle next to it, through the compile cache.
+ * FILE is the entry point. It loads program.cjs, the bundle next to it, after it has turned on the compile cache.
  * index.cjs is the library.
  */
 
@@ -118,11 +118,6 @@ const results = await Promise.all([
 ]);
 
 for (const path of SEPARATE_DATA) cpSync(path, join(directory, dataFileOf(path)));
-
-// Node loads an ASCII file faster, and esbuild leaves other characters in regular expressions unescaped.
-const program = join(directory, 'program.cjs');
-const escaped = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
-writeFileSync(program, readFileSync(program, 'utf8').replace(/[\u0080-\uffff]/g, escaped));
 
 writeBuiltArchive(directory);
 

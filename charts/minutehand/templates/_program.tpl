@@ -33,5 +33,5 @@
 {{- $loader := .root.Files.Get "files/loader.cjs" | replace "PROGRAM_SHA256" $program.sha256 }}
 {{- if $program.exported }}{{ $loader = replace "run minutehand install" "apply the whole export again" $loader }}{{ end }}
 {{- /* The last word takes the place of the script's path. Commands check args only after this word. */}}
-{{- $_ = set $tick "command" (list "/nodejs/bin/node" "--eval" $loader "minutehand") }}
+{{- $_ = set $tick "command" (list "/nodejs/bin/node" "--max-semi-space-size=4" "--eval" $loader "minutehand") }}
 {{- end }}

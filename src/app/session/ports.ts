@@ -138,8 +138,6 @@ export interface Ports extends Registry {
   readonly clock: () => number;
   /** Whether the caller asked to stop. Checked between writes. */
   readonly isStopped: () => boolean;
-  /** Called before many objects are built, so that the process can favour memory over speed. */
-  readonly onLargeList?: (() => void) | undefined;
   /** Supplies the content of the path `-`. */
   readonly readStdin: () => Promise<Uint8Array>;
   readonly readText: (path: string) => Promise<string>;

@@ -18,9 +18,6 @@ import type { ReadMode } from './read-mode.ts';
 import { readRelevantRuns } from './staged-read.ts';
 import type { Evaluation, Tick } from './tick.ts';
 
-/** Each start builds a workload of up to 100 KB. */
-const MANY_ORDERS = 20;
-
 /** Whether the follow-up may change the object of this `keyId`. */
 type MayChange = (id: string) => boolean;
 
@@ -45,7 +42,6 @@ export async function decideFollowUp(
   reading: ReadMode | undefined,
 ): Promise<Evaluation | undefined> {
   if (created.length === 0) return undefined;
-  if (created.length >= MANY_ORDERS) first.ports.onLargeList?.();
   const { store, now, tick: before } = first;
   const reader = { store };
   const mayChange = changeFilter(first);

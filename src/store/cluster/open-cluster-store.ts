@@ -43,8 +43,6 @@ export interface ClusterOptions {
   readonly repeat?: StartInterval;
   /** Stops new requests and retries. Writes in flight complete. */
   readonly stop?: AbortSignal;
-  /** Called when a list has more than one page, maybe several times. */
-  readonly onLargeList?: (() => void) | undefined;
   readonly onUnanswered?: ((server: string, reason: string) => void) | undefined;
 }
 
@@ -128,7 +126,7 @@ function absentNote(types: readonly ResourceType[]): Diagnostic {
 
 /** A store backed by the Kubernetes API. It has no lock: run names and preconditions make concurrent ticks safe. */
 export function openClusterStore(options: ClusterOptions): ClusterStore {
-  const { connection, clock, onLargeList } = options;
+  const { connection, clock } = options;
   const reach: NamespaceScope = { namespaces: [], fallback: [], ...options.reach };
   const found = new Map<string, Diagnostic>();
   const absent = new Map<string, ResourceType>();
@@ -166,7 +164,7 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
     discovered: new Map(),
     statusSchemas: new Map(),
   };
-  const common = { server: connection.server, onLargeList, lastResort };
+  const common = { server: connection.server, lastResort };
   const ask: Store['list'] = async (type, narrowing) => {
     const listing = await listType(client, { ...common, type, reach, narrowing });
     if (listing.state !== 'unreadable' || listing.fault?.denied !== true) return listing;

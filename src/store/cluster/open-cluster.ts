@@ -12,7 +12,7 @@ export type OpenClusterOptions = KubeconfigRequest &
 /** The default wait for credentials when there is no terminal. */
 const LOGIN_TIMEOUT_MS = 60_000;
 
-interface Surroundings extends Pick<ClusterOptions, 'clock' | 'stop' | 'onLargeList'> {
+interface Surroundings extends Pick<ClusterOptions, 'clock' | 'stop'> {
   readonly onPrompt?: (text: string) => void;
   readonly env: Environment;
 }
@@ -30,7 +30,7 @@ export type OpenedCluster =
 /** Resolves the connection and opens the store without contacting the API server. */
 export async function openCluster(
   options: OpenClusterOptions,
-  { env, clock, stop = new AbortController().signal, onLargeList, onPrompt }: Surroundings,
+  { env, clock, stop = new AbortController().signal, onPrompt }: Surroundings,
 ): Promise<OpenedCluster> {
   const { kubeconfig, context, cluster, user, as, namespaces, fallback, ...settings } = options;
   const timeoutMs = settings.timeoutMs ?? LOGIN_TIMEOUT_MS;
@@ -40,7 +40,7 @@ export async function openCluster(
     const reach = { namespaces, fallback };
     return {
       ok: true,
-      store: openClusterStore({ ...settings, connection, reach, clock, stop, onLargeList }),
+      store: openClusterStore({ ...settings, connection, reach, clock, stop }),
     };
   } catch (error) {
     if (error instanceof ConnectionError || error instanceof ProxyError) {

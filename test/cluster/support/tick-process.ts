@@ -68,6 +68,9 @@ export async function endOf(child: ChildProcess, start: number): Promise<TickEnd
   };
 }
 
+/** The flag of the image and the chart, and the heap that Node chooses under the chart's memory limit of 512 MiB. */
+const TICK_HEAP = ['--max-semi-space-size=4', '--max-old-space-size=256'];
+
 /** Starts one tick as a child process. */
 export function startTick(
   { bundle, kubeconfig, config, command = 'reconcile' }: Ticker,
@@ -76,8 +79,9 @@ export function startTick(
 ): TickProcess {
   const configured = config === undefined ? [] : ['--config', config];
   const flags = ['--kubeconfig', kubeconfig, ...configured, '--now', formatInstant(now), ...more];
+  const nodeFlags = command === 'reconcile' ? TICK_HEAP : [];
   const start = performance.now();
-  const child = spawn(process.execPath, [...TELL_USAGE, bundle, command, ...flags], {
+  const child = spawn(process.execPath, [...nodeFlags, ...TELL_USAGE, bundle, command, ...flags], {
     env: { ...process.env, NO_COLOR: '1' },
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
   });

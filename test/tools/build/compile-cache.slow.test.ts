@@ -39,13 +39,6 @@ test('an unwritable cache is not an error, and the shared temporary directory is
   expect(globSync(`${TMPDIR}/*`)).toEqual([]);
 });
 
-test('after a command that changes V8 flags, the cache is accepted for it and for the earlier command', async () => {
-  const env = { NODE_COMPILE_CACHE: await temporaryFolder(), NODE_DEBUG_NATIVE: 'COMPILE_CACHE' };
-  plan(env);
-  spawnSync(process.execPath, [entry, 'next', '--repo', await temporaryFolder()], { env });
-  expect(plan(env)).toContain('program.cjs was accepted, for plan,next\n');
-});
-
 test('a new build of the same length at the same path does not run the cached code', async () => {
   const copy = await temporaryFolder();
   cpSync(dirname(entry), copy, { recursive: true });

@@ -47,8 +47,6 @@ export interface PagedListRequest extends Omit<ListOptions, 'without'> {
   /** Excludes objects with this field value, if the server supports it. */
   readonly without?: FieldValue | undefined;
   readonly allowance?: Allowance | undefined;
-  /** Called after each page except the last. */
-  readonly onLargeList?: (() => void) | undefined;
 }
 
 /** Events are limited to Minutehand's own, because a cluster has many. */
@@ -200,7 +198,6 @@ async function readPages(reading: PagingState, request: PagedListRequest): Promi
     if (tokens.has(next)) return { state: 'unreadable', reason: 'the server repeated a continue token' };
     tokens.add(next);
     if (request.isCancelled?.()) return { state: 'unreadable', reason: 'the list was cancelled' };
-    request.onLargeList?.();
     const ahead = sent.ahead();
     sent = ahead?.token === next ? ahead : requestPage(reading, next);
   }

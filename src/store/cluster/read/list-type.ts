@@ -32,7 +32,6 @@ interface ListRequest {
   /** Read if listing cluster-wide is forbidden and `reach` has no fallback. */
   readonly lastResort?: { readonly namespace: string; readonly onUse: () => void } | undefined;
   readonly narrowing?: ListOptions | undefined;
-  readonly onLargeList?: (() => void) | undefined;
 }
 
 /** `without` is the filter that is sent to the server, which `narrowing.without` only permits. */
@@ -69,8 +68,8 @@ function scopeWithout(without: FieldValue, namespaces: readonly string[]): Listi
 }
 
 function pagesRequest(request: PartRequest): TypeListRequest {
-  const { type, labels, narrowing, without, allowance, onLargeList } = request;
-  return { ...narrowing, type, labels, without, allowance, onLargeList };
+  const { type, labels, narrowing, without, allowance } = request;
+  return { ...narrowing, type, labels, without, allowance };
 }
 
 /** If the server has filtered the lists of some namespaces, only the others are complete. */
