@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { renderJson } from '#backups/driver/templates/render-template.ts';
+import { decodeText } from '#core/text/decode-text.ts';
 import { readBytes } from '#source/files/read-bytes.ts';
 import type { SinkPorts } from './app/health/sinks/sink.ts';
 import type { Ports } from './app/session/ports.ts';
@@ -12,7 +13,6 @@ interface NodePortsOptions {
   readonly cwd: string;
   readonly env: NodeJS.ProcessEnv;
   readonly stop: AbortSignal;
-  readonly onLargeList?: () => void;
   readonly onPrompt?: (text: string) => void;
 }
 
@@ -25,7 +25,7 @@ async function readText(path: string): Promise<string> {
     const code = read.fault.code === 'LimitExceeded' ? 'EFBIG' : 'EFTYPE';
     throw Object.assign(new Error(read.fault.what), { code });
   }
-  return new TextDecoder().decode(read.bytes);
+  return decodeText(read.bytes);
 }
 
 async function isDirectory(path: string): Promise<boolean> {
@@ -44,7 +44,6 @@ async function newHolder(): Promise<string> {
 /** The built-in kinds, drivers and stores, on the real file system. Each store is loaded on first use. */
 export function nodePorts({ cwd, ...host }: NodePortsOptions): Omit<Ports, 'readStdin'> & SinkPorts {
   return {
-    onLargeList: host.onLargeList,
     kinds: KINDS,
     drivers: DRIVERS,
     forecastRecords: FORECAST_RECORDS,

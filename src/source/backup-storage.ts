@@ -2,6 +2,7 @@ import { mkdir, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as z from 'zod/mini';
 import { maskText, newMask } from '#core/mask/mask.ts';
+import { decodeText } from '#core/text/decode-text.ts';
 import { type Rclone, runRclone, withRclone } from './rclone.ts';
 import type { StorageAccess } from './rclone-settings.ts';
 
@@ -46,7 +47,7 @@ async function readFiles(rclone: Rclone, path: string, copy: string): Promise<St
     (error: Error) => error,
   );
   const texts = new Map<string, string>();
-  for (const name of await readdir(copy)) texts.set(name, await readFile(join(copy, name), 'utf8'));
+  for (const name of await readdir(copy)) texts.set(name, decodeText(await readFile(join(copy, name))));
   if (failure && texts.size === 0) throw failure;
   const error =
     failure &&

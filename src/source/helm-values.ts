@@ -6,6 +6,7 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { decodeText } from '#core/text/decode-text.ts';
 
 const BUFFER_BYTES = 4096;
 const VALUES_FLAG = '--values=';
@@ -16,7 +17,7 @@ export function readableByHelm(text: string): string {
   return bytes > 0 && bytes % BUFFER_BYTES === 0 ? `${text}\n` : text;
 }
 
-/** Calls `run` with Helm's arguments, in which a private copy replaces each values file that Helm would cut short. */
+/** Calls `run` with Helm's arguments, in which a private copy replaces each values file that Helm would misread. */
 export async function withReadableValues<T>(
   args: readonly string[],
   cwd: string,
@@ -28,9 +29,9 @@ export async function withReadableValues<T>(
     for (const [index, arg] of args.entries()) {
       if (!arg.startsWith(VALUES_FLAG) || arg === `${VALUES_FLAG}-`) continue;
       // Helm reports a file that cannot be read.
-      const text = await readFile(resolve(cwd, arg.slice(VALUES_FLAG.length)), 'utf8').catch(() => '');
-      const readable = readableByHelm(text);
-      if (readable === text) continue;
+      const bytes = await readFile(resolve(cwd, arg.slice(VALUES_FLAG.length))).catch(() => Buffer.of());
+      const readable = Buffer.from(readableByHelm(decodeText(bytes)));
+      if (readable.equals(bytes)) continue;
       directory ??= await mkdtemp(join(tmpdir(), 'minutehand-values-'));
       const copy = join(directory, `${index}.yaml`);
       await writeFile(copy, readable);

@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { PIPE_HINT } from '#core/object/placeholder.ts';
+import { decodeText } from '#core/text/decode-text.ts';
 import { MAIN_FILE } from './files/export-header.ts';
 import { findExports } from './files/export-state.ts';
 import { isNotFoundError } from './files/file-diagnostics.ts';
@@ -64,7 +65,7 @@ export async function readKustomization(request: KustomizationRequest): Promise<
 function textIfReadable(path: string): string | undefined {
   try {
     const bytes = workTree.readSmall(path, defaultLimits.fileBytes);
-    return bytes && new TextDecoder().decode(bytes);
+    return bytes && decodeText(bytes);
   } catch {
     return undefined;
   }

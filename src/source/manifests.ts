@@ -1,8 +1,6 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { keyOf } from '#core/object/key.ts';
-import type { SourcedObject, UnusableObject } from '#core/object/object.ts';
-import { omitUndefined } from '#core/object/omit-undefined.ts';
-import { decodeText } from './files/decode-text.ts';
+import type { SourcedObject } from '#core/object/object.ts';
+import { decodeText } from '#core/text/decode-text.ts';
 import { type ExportState, findExports, valuesBeside } from './files/export-state.ts';
 import { unreadable } from './files/file-diagnostics.ts';
 import type { ManifestFile } from './files/list-directory.ts';
@@ -85,10 +83,11 @@ export async function collectManifests(
   const exportTexts = new Map<string, string>();
   for (const file of listing.files.filter(({ isRendererInput }) => keepsTexts || !isRendererInput)) {
     const { shown, name = '' } = file;
-    const read = await bytesOf(file, readFile);
-    if (keepsTexts && 'bytes' in read) texts.push({ file: shown, name, text: lenientText(read.bytes) });
-    if (exportFiles.has(shown) && 'bytes' in read) exportTexts.set(shown, lenientText(read.bytes));
-    if (!file.isRendererInput) parts.push(parseBytes(file, read, relevance, pathInChart(shown)));
+    const text = await textOf(file, readFile);
+    if (!file.isRendererInput) parts.push(parseText(file, text, relevance, pathInChart(shown)));
+    if (typeof text !== 'string') continue;
+    if (keepsTexts) texts.push({ file: shown, name, text });
+    if (exportFiles.has(shown)) exportTexts.set(shown, text);
   }
   const hasOverlays = names.some((name) => /\bkustomization\.ya?ml$/.test(name));
   const unique = uniqueObjects(
@@ -120,26 +119,13 @@ function uniqueObjects(objects: readonly SourcedObject[], relevance: Relevance |
   return { ...unique, diagnostics, complete: allDocumentsWereRead(diagnostics) };
 }
 
-function lenientText(bytes: Uint8Array): string {
-  const decoded = decodeText(bytes);
-  return 'fault' in decoded ? new TextDecoder('latin1').decode(bytes) : decoded.text;
-}
-
-function parseBytes(
-  file: ManifestFile,
-  read: Read,
+function parseText(
+  { shown, scanned }: ManifestFile,
+  text: string | Diagnostic,
   relevance: Relevance | undefined,
   pathInChart: string | undefined,
 ): ParsedManifest {
-  const { shown, scanned } = file;
-  if ('diagnostic' in read) return emptyManifestsWith(read.diagnostic);
-  const decoded = decodeText(read.bytes);
-  if ('fault' in decoded) {
-    const place = { file: shown, line: decoded.line, column: 1 };
-    const diagnostic: Diagnostic = { ...decoded.fault, severity: 'error', place };
-    return { ...emptyManifestsWith(diagnostic), unusable: unusableIn(file, read.bytes) };
-  }
-  const { text } = decoded;
+  if (typeof text !== 'string') return emptyManifestsWith(text);
   const isChartSource = pathInChart?.startsWith('templates/')
     ? text.includes('{{')
     : /^values[^/]*$/.test(pathInChart ?? '');
@@ -150,25 +136,15 @@ function parseBytes(
   return parseFile(shown, text, { scanned, relevance });
 }
 
-/** Decodes invalid UTF-8 leniently to identify the objects in the file. */
-function unusableIn({ shown, scanned }: ManifestFile, bytes: Uint8Array): readonly UnusableObject[] {
-  const { objects, unusable } = parseFile(shown, new TextDecoder().decode(bytes), { scanned });
-  const legible = objects.map(({ object, placeOf }) =>
-    omitUndefined({ key: keyOf(object), hasNamespace: true, place: placeOf?.([]) }),
-  );
-  return [...unusable, ...legible];
-}
-
-type Read = { readonly bytes: Uint8Array } | { readonly diagnostic: Diagnostic };
-
-async function bytesOf(file: ManifestFile, readFile: ReadFile): Promise<Read> {
+/** The text of a file, or the reason why it cannot be read. */
+async function textOf(file: ManifestFile, readFile: ReadFile): Promise<string | Diagnostic> {
   const { shown } = file;
   try {
     const read = await readFile(file);
-    if ('bytes' in read) return read;
-    return { diagnostic: { ...read.fault, severity: 'error', what: `${shown} ${read.fault.what}` } };
+    if ('bytes' in read) return decodeText(read.bytes);
+    return { ...read.fault, severity: 'error', what: `${shown} ${read.fault.what}` };
   } catch (error) {
-    return { diagnostic: unreadable(shown, error) };
+    return unreadable(shown, error);
   }
 }
 

@@ -2,7 +2,7 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Place } from '#core/object/object.ts';
 import { defaultLimits, type Limits } from './limits.ts';
 import type { ReadObjects } from './objects/duplicates.ts';
-import { encryptedFileProblem, isWholeFileEncrypted } from './objects/encrypted.ts';
+import { encryptedFileProblem } from './objects/encrypted.ts';
 import { kindsMentionedIn, type Relevance, skipReason } from './objects/unrelated.ts';
 import { newFileContext, readDocument } from './read-document.ts';
 import type { Fault } from './text/problem.ts';
@@ -41,6 +41,14 @@ export function skippedFileNote(place: Place, reason: string): Diagnostic {
   return { code: 'FileSkipped', severity: 'note', place, what: reason };
 }
 
+const LFS_POINTER_START = 'version https://git-lfs.github.com/spec/';
+const LFS_POINTER: Fault = {
+  code: 'FileUnreadable',
+  what: 'the file is a Git LFS pointer',
+  why: 'its content is stored outside the repository',
+  fix: 'run `git lfs pull` and read the files from disk, or keep manifests out of Git LFS',
+};
+
 function limitExceeded(limit: string): Fault {
   const why = 'the limit prevents one file from stalling a tick';
   return { code: 'LimitExceeded', what: `the file contains more than ${limit}`, why, fix: 'split the file' };
@@ -51,7 +59,8 @@ export function parseFile(file: string, content: string, options: ParseOptions =
   const limits = { ...defaultLimits, ...options.limits };
   if (content.length > limits.fileBytes)
     return rejectedFile(file, limitExceeded(`${limits.fileBytes} bytes`));
-  if (isWholeFileEncrypted(content)) return rejectedFile(file, encryptedFileProblem);
+  const hidden = content.startsWith(LFS_POINTER_START) ? LFS_POINTER : encryptedFileProblem(content);
+  if (hidden !== undefined) return rejectedFile(file, hidden);
   const text = normalized(content);
   const documents = splitDocuments(text, limits.documents);
   if (documents.length > limits.documents)

@@ -90,11 +90,18 @@ export function parseDocumentText(source: DocumentText, file: FileContext): read
   return failed && json.readings.length > 0 ? rejected : yaml;
 }
 
+const NUL_CHARACTER: Fault = {
+  code: 'InvalidEncoding',
+  what: 'the file contains NUL bytes: it is binary, UTF-32, or UTF-16 without a byte order mark',
+  why: 'kubectl reads UTF-8, and UTF-16 with a byte order mark',
+  fix: 'save the file as UTF-8',
+};
+
 /** go-yaml and encoding/json both reject control characters. */
 function controlCharacter({ text }: DocumentText): Problem | undefined {
-  // The ASCII fast path avoids initializing the Unicode tables.
-  const index = /^[ -~\t\n\r]*$/.test(text) ? -1 : text.search(/[^\P{Cc}\t\n\r\u0085]/u);
+  const index = text.search(/[^\P{Cc}\t\n\r\u0085]/u);
   if (index < 0) return undefined;
+  if (text[index] === '\0') return { ...NUL_CHARACTER, severity: 'error', at: index };
   const code = text.charCodeAt(index).toString(16).toUpperCase().padStart(4, '0');
   return {
     code: 'InvalidYaml',

@@ -231,15 +231,15 @@ describe('files named by the user', () => {
     expect((await read(['/dev/zero'])).found).toEqual(['error FileUnreadable']);
   });
 
-  it('are reported if their encoding is invalid, and the others are still read', async () => {
+  it('are reported if they are UTF-32, or UTF-16 without a byte order mark, and the others are still read', async () => {
     await lay({
       'm/a.yaml': cronJob('a'),
-      'm/b.yaml': Buffer.from('a: b\nc: ß\n', 'latin1'),
+      'm/b.yaml': Buffer.of(0xff, 0xfe, 0, 0, 0x61, 0, 0, 0),
       'm/c.yaml': Buffer.from('a: b', 'utf16le'),
     });
     expect(await read(['m'])).toEqual({
       objects: ['CronJob harbor/a'],
-      found: ['error InvalidEncoding m/b.yaml:2:1', 'error InvalidEncoding m/c.yaml:1:1'],
+      found: ['error InvalidEncoding m/b.yaml:1:1 (1)', 'error InvalidEncoding m/c.yaml:1:2 (1)'],
       complete: false,
     });
   });

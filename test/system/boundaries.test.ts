@@ -49,6 +49,7 @@ const EXCEPTIONS = {
   '#health/*/*-schema.ts': 'zod',
   '#review/*/*-schema.ts': 'zod',
   '#review/diff/documents/*-schema.ts': 'zod',
+  '#core/text/decode-text.ts': '@exodus/bytes/encoding-lite.js',
   '#core/time/zone.ts': 'luxon',
   '#core/slot/extended-days.ts': 'cron-parser',
   '#core/change/field-diff.ts': 'rfc6902',

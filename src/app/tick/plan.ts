@@ -37,6 +37,7 @@ import { parseJson } from '#core/object/parse-json.ts';
 import { isOfType } from '#core/object/resource.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
+import { decodeText } from '#core/text/decode-text.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { unreadable } from '#source/files/file-diagnostics.ts';
@@ -157,8 +158,7 @@ function stalePlan(file: string, reason: string, details: readonly string[] = []
 async function readPlanFile(ports: Ports, path: string): Promise<{ file: string; value: unknown }> {
   const file = path === '-' ? 'standard input' : path;
   try {
-    const text =
-      path === '-' ? new TextDecoder().decode(await ports.readStdin()) : await ports.readText(path);
+    const text = path === '-' ? decodeText(await ports.readStdin()) : await ports.readText(path);
     return { file, value: parseJson(text) };
   } catch (error) {
     throw invalidOptions(`\`savedPlan\`: ${unreadable(file, error).what}`);

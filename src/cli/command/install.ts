@@ -20,6 +20,7 @@ import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import { installPreviewText } from '#cli/output/install-text.ts';
 import { presentResult, printPreview } from '#cli/output/present.ts';
+import { decodeText } from '#core/text/decode-text.ts';
 import { runExport } from './install-export.ts';
 import { type Interrupts, watchInterrupts } from './install-interrupts.ts';
 
@@ -127,7 +128,7 @@ async function readSlackUrl(io: Io, given: string | undefined): Promise<string |
   if (given !== '-') return parseSlackUrl(given);
   // Without a terminal there is no prompt, and the URL comes from standard input.
   const typed = await io.askSecret?.("The webhook's URL (not shown):");
-  const text = typed ?? new TextDecoder().decode(await io.readStdin());
+  const text = typed ?? decodeText(await io.readStdin());
   return parseSlackUrl(text);
 }
 

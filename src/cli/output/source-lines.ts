@@ -3,6 +3,7 @@ import { maskText, newMask } from '#core/mask/mask.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { Place } from '#core/object/object.ts';
+import { decodeText } from '#core/text/decode-text.ts';
 
 /** Limits how many files are reread for code frames. */
 const MAX_FILES = 20;
@@ -19,7 +20,8 @@ export type SourceLineLookup = (place: Place) => string | undefined;
 
 function mayShow({ code, place, path = [] }: Diagnostic): boolean {
   // These are about a whole file or object, not about its first line.
-  if (['Unresolved', 'FileSkipped', 'BuildFailed'].includes(code)) return false;
+  if (['Unresolved', 'FileSkipped', 'BuildFailed', 'InvalidEncoding', 'EncryptedFile'].includes(code))
+    return false;
   return place !== undefined && !path.some((step) => PRIVATE_STEPS.has(step));
 }
 
@@ -30,10 +32,9 @@ function isHarmless(line: string): boolean {
 
 async function linesOf(file: string, io: Io): Promise<readonly string[]> {
   try {
-    const text = file === '-' ? new TextDecoder().decode(io.consumedStdin?.()) : await io.readText(file);
-    // A UTF-16 file is unreadable when decoded as UTF-8.
-    if (text.includes('\0')) return [];
-    return text.replace(/^\uFEFF/, '').split(/\r\n|\n|\r/);
+    const text =
+      file === '-' ? decodeText(io.consumedStdin?.() ?? new Uint8Array()) : await io.readText(file);
+    return text.split(/\r\n|\n|\r/);
   } catch {
     // The read error is reported elsewhere. Only the code frame is lost.
     return [];

@@ -12,7 +12,7 @@ export const DIAGNOSTIC_HELP = {
   Unresolved: 'A file or object that can affect schedules was not evaluated.',
   LinkLeavesTree: 'A symbolic link points outside the directory being read.',
   StateFolder: 'A state directory was given instead of manifests.',
-  InvalidEncoding: 'A file is not valid UTF-8.',
+  InvalidEncoding: 'A file is neither UTF-8 nor UTF-16 with a byte order mark.',
   InvalidYaml: 'A file is not valid YAML or JSON.',
   DuplicateKey: 'A mapping has a duplicate key.',
   UnknownAlias: 'A YAML alias refers to an undefined anchor.',

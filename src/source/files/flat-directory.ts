@@ -2,6 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { decodeText } from '#core/text/decode-text.ts';
 
 export interface FlatEntry {
   readonly name: string;
@@ -26,7 +27,7 @@ export function readFlatDirectory(cwd: string, name: string): FlatDirectory {
       name: entry.name,
       isFile: entry.isFile(),
       isDirectory: entry.isDirectory(),
-      readText: () => readFileSync(join(path, entry.name), 'utf8'),
+      readText: () => decodeText(readFileSync(join(path, entry.name))),
     }));
     return { path, entries };
   } catch (error) {

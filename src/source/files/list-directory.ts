@@ -2,6 +2,7 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import { parseJson } from '#core/object/parse-json.ts';
+import { decodeText } from '#core/text/decode-text.ts';
 import { excludeMatcher } from './exclude.ts';
 import { unreadable } from './file-diagnostics.ts';
 import { isStateDirectory } from './state-directory.ts';
@@ -61,7 +62,7 @@ function isManifestFile(directory: string, name: string, search: Search): boolea
     return false;
   search.left -= 1;
   const bytes = search.tree.readSmall(joinPath(search.tree, directory, name), MAX_BYTES);
-  return bytes !== undefined && isManifest(name, new TextDecoder().decode(bytes));
+  return bytes !== undefined && isManifest(name, decodeText(bytes));
 }
 
 /** Returns a note if a non-recursive read skipped subdirectories with manifests. */

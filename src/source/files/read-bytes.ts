@@ -1,4 +1,4 @@
-import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs';
+import { closeSync, constants, fstatSync, openSync, readFileSync, readSync } from 'node:fs';
 import type { Fault } from '#source/text/problem.ts';
 
 /** A file's bytes, or the reason for rejecting it. */
@@ -17,14 +17,12 @@ export function fileTooLarge(limit: number): { readonly fault: Fault } {
   return { fault: { code: 'LimitExceeded', what, why, fix: 'split the file' } };
 }
 
-/** The reported size is only a hint: files can grow, and files in /proc report 0. */
-function readUpTo(file: number, size: number, limit: number): FileBytes {
+/** A pipe has no size, and may never end. */
+function readPipe(file: number, limit: number): FileBytes {
   const chunks: Uint8Array[] = [];
   let length = 0;
   for (;;) {
-    const buffer = Buffer.allocUnsafe(
-      length < size ? size - length + 1 : length === size && size > 0 ? 1 : CHUNK,
-    );
+    const buffer = Buffer.allocUnsafe(CHUNK);
     const read = readSync(file, buffer, 0, buffer.length, null);
     if (read === 0) return { bytes: Buffer.concat(chunks, length) };
     chunks.push(buffer.subarray(0, read));
@@ -44,12 +42,11 @@ export function readBytes(path: string, limit: number): FileBytes {
   try {
     const stats = fstatSync(file);
     if (stats.isDirectory()) return { fault: { code: 'FileUnreadable', what: 'is a directory' } };
-    if (!stats.isFile() && !pipe) {
-      const what = 'is a device, socket or named pipe, not a file';
-      const why = 'reading it could block forever';
-      return { fault: { code: 'FileUnreadable', what, why, fix: 'use `-` to read from standard input' } };
-    }
-    return stats.size > limit ? fileTooLarge(limit) : readUpTo(file, stats.size, limit);
+    if (stats.isFile()) return stats.size > limit ? fileTooLarge(limit) : { bytes: readFileSync(file) };
+    if (pipe) return readPipe(file, limit);
+    const what = 'is a device, socket or named pipe, not a file';
+    const why = 'reading it could block forever';
+    return { fault: { code: 'FileUnreadable', what, why, fix: 'use `-` to read from standard input' } };
   } finally {
     closeSync(file);
   }

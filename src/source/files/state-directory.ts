@@ -1,4 +1,5 @@
 import { isObject } from '#core/object/canonical.ts';
+import { decodeText } from '#core/text/decode-text.ts';
 import { joinPath, type Tree, type TreeEntry } from './tree.ts';
 
 /** Every state directory has this file. */
@@ -15,7 +16,7 @@ export function isStateDirectory(tree: Tree, path: string, entries: readonly Tre
   try {
     const bytes = tree.readSmall(joinPath(tree, path, STATE_META_FILE), MAX_META_BYTES);
     if (bytes === undefined) return false;
-    const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
+    const value: unknown = JSON.parse(decodeText(bytes));
     return isObject(value) && Object.keys(value).sort().join() === META_FIELDS.join();
   } catch {
     return false;

@@ -37,19 +37,20 @@ export function findEncryptedField(value: Json): FieldPath | undefined {
   return undefined;
 }
 
+/** The start of a file that git-crypt has locked. */
+export const GIT_CRYPT = '\0GITCRYPT\0';
 const ENVELOPE = /^\s*(?:\$ANSIBLE_VAULT;|-----BEGIN (?:AGE ENCRYPTED FILE|PGP MESSAGE)-----)/;
 
-/** Detects whole-file encryption. */
-export function isWholeFileEncrypted(text: string): boolean {
-  return ENVELOPE.test(text);
+/** The problem of a file that is encrypted as a whole. Undefined for any other file. */
+export function encryptedFileProblem(text: string): Fault | undefined {
+  const common = { code: 'EncryptedFile', why: 'its objects cannot be read' } as const;
+  if (text.startsWith(GIT_CRYPT)) {
+    const fix = 'unlock the repository first, or exclude the file';
+    return { ...common, what: 'the file is encrypted (git-crypt)', fix };
+  }
+  if (!ENVELOPE.test(text)) return undefined;
+  return { ...common, what: 'the whole file is encrypted', fix: 'decrypt it first, or exclude it' };
 }
-
-export const encryptedFileProblem: Fault = {
-  code: 'EncryptedFile',
-  what: 'the whole file is encrypted',
-  why: 'its objects cannot be read',
-  fix: 'decrypt it first, or exclude it',
-};
 
 export const encrypted: Fault = {
   code: 'EncryptedFile',

@@ -50,7 +50,7 @@ export function skipReason(
 ): string | undefined {
   const errors = diagnostics.filter(({ severity }) => severity === 'error');
   const has = (code: Diagnostic['code']): boolean => diagnostics.some((one) => one.code === code);
-  if (diagnostics.length === 0 || has('LimitExceeded')) return undefined;
+  if (diagnostics.length === 0 || has('LimitExceeded') || has('InvalidEncoding')) return undefined;
   if (isHook(text, errors, relevance)) return 'an object with generateName that belongs to no schedule';
   if (scanned && diagnostics.every(({ severity }) => severity === 'note')) return 'a kustomization';
   if (mayBeRelevant(text, relevance)) return undefined;

@@ -11,6 +11,7 @@ import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { FieldPath, JsonObject, KubeObject, Place, SourcedObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { itemsAt } from '#core/object/value-at.ts';
+import { decodeText } from '#core/text/decode-text.ts';
 import { parseInstant } from '#core/time/instant.ts';
 import { zodFindings } from '#kubernetes/api/zod-findings.ts';
 import { unreadable } from '#source/files/file-diagnostics.ts';
@@ -246,10 +247,9 @@ export interface OpenedCapture {
 
 async function readText(ports: Ports, file: string): Promise<string> {
   // One byte over the limit is enough for the parser to reject the capture.
-  if (file === '-')
-    return new TextDecoder().decode((await ports.readStdin()).subarray(0, defaultLimits.fileBytes + 1));
+  if (file === '-') return decodeText((await ports.readStdin()).subarray(0, defaultLimits.fileBytes + 1));
   try {
-    return (await ports.readText(file)).replace(/^\uFEFF/, '');
+    return await ports.readText(file);
   } catch (error) {
     const { why: _why, ...diagnostic } = unreadable(file, error);
     throw diagnosticError('InvalidInput', [diagnostic]);

@@ -161,7 +161,7 @@ function renderKustomize(directory: string, source: ApplicationSource, scope: Sc
 
 export function readPlainFiles(files: readonly string[], scope: Scope): RenderResult {
   const documents = files.flatMap((file) => {
-    const text = readInputFile('.', file, scope).replace(/^\uFEFF/, '');
+    const text = readInputFile('.', file, scope);
     return text.includes(SKIP_FILE) ? [] : splitObjects(text, () => ({ file }));
   });
   return { documents, gaps: [] };

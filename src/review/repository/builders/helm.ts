@@ -3,6 +3,7 @@ import { join, posix } from 'node:path';
 import type { Json } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { fieldAt, itemsAt, objectAt, scalarTextAt } from '#core/object/value-at.ts';
+import { decodeText } from '#core/text/decode-text.ts';
 import { ARGOCD_APPS_CHART, declaredApplications } from '#review/repository/argo-cd/apps-chart.ts';
 import { buildFailed, catchUnresolvable, Unresolvable } from '#review/repository/errors.ts';
 import { deepMerge, pick } from '#review/repository/fields/copies.ts';
@@ -64,7 +65,7 @@ interface ChartCopy {
 export function readInputFile(directory: string, reference: string, { checkout, inputs }: Reader): string {
   const file = checkout.resolve(directory, reference);
   inputs.add(file);
-  return checkout.bytes(file).toString();
+  return decodeText(checkout.bytes(file));
 }
 
 /** Matches files such as `values-production.yaml`, which Helm reads only if a release names them. */
@@ -143,7 +144,7 @@ async function copyChart(directory: string, to: string, copy: ChartCopy, reader:
 
 /** Keeps the files that define named templates too, and those that the template includes for a checksum. */
 function keepOneTemplate(template: string, { files }: ChartCopy): void {
-  const textOf = (file: string): string => Buffer.from(files.get(file) ?? '').toString();
+  const textOf = (file: string): string => decodeText(Buffer.from(files.get(file) ?? ''));
   const others = [...files.keys()].filter(
     (file) =>
       file.startsWith('templates/') && file !== template && definedTemplates(textOf(file)).length === 0,

@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { leavesOf } from '#core/model/unresolved.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { itemsAt, objectAt, scalarTextAt } from '#core/object/value-at.ts';
+import { decodeText } from '#core/text/decode-text.ts';
 import { buildFailed } from '#review/repository/errors.ts';
 import { omit } from '#review/repository/fields/copies.ts';
 import { type Checkout, joinPaths } from '#review/repository/files/checkout.ts';
@@ -58,7 +59,7 @@ export function readKustomizationFile(
 ): JsonObject {
   const file = findKustomizationFile(directory, checkout);
   if (file === undefined) throw buildFailed(`${directory} has no kustomization file`);
-  const value = withCanonicalKeys(parseMap(checkout.bytes(file).toString(), file, workspace));
+  const value = withCanonicalKeys(parseMap(decodeText(checkout.bytes(file)), file, workspace));
   for (const field of ['resources', 'bases', 'components', 'patches'])
     if (!Array.isArray(value[field] ?? [])) throw buildFailed(`${file}: ${field} is not a list`);
   return { ...omit(value, 'bases'), resources: [...itemsAt(value, 'resources'), ...itemsAt(value, 'bases')] };

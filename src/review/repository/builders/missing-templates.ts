@@ -1,5 +1,7 @@
 /** Replaces the named templates of a dependency that is not available, so that a chart's own objects still render. */
+
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
+import { decodeText } from '#core/text/decode-text.ts';
 import { documentTexts } from '#review/repository/walk/documents.ts';
 import type { FileContents } from '#review/repository/workspace.ts';
 
@@ -17,7 +19,7 @@ const CALL = /^(.*?)\{\{[^{}]*?\b(?:include|template) +"([^"]+)"/gm;
 
 function templateText(files: FileContents): string {
   const templates = [...files].filter(([path]) => TEMPLATE_FILE.test(path));
-  return templates.map(([, content]) => Buffer.from(content).toString()).join('\n');
+  return templates.map(([, content]) => decodeText(Buffer.from(content))).join('\n');
 }
 
 /** A call that starts its line, and is not assigned to a variable, prints a block of YAML. */

@@ -15,6 +15,7 @@ import {
 import { topLevelKeys, withoutComments } from '#review/repository/files/text-search.ts';
 import { ENVIRONMENT_WORD } from '#review/repository/targets/clusters.ts';
 import type { WalkContext } from '#review/repository/walk/walk.ts';
+import { GIT_CRYPT } from '#source/objects/encrypted.ts';
 
 type Context = Pick<WalkContext, 'checkout' | 'workspace' | 'isExcluded'>;
 
@@ -25,8 +26,6 @@ const SHARED =
   /(?:^|\/)(?:(?:base|common|shared)\/[^/]+|(?:values[-._])?(?:base|common|shared|global|defaults?|values)(?:[-._]values)?\.ya?ml)$/;
 /** The share of its top-level keys that a chart must know to own a file outside its directory. */
 const MIN_KNOWN = 0.6;
-/** The start of a file that git-crypt has encrypted. */
-const GIT_CRYPT = '\0GITCRYPT\0';
 
 export function templatesOf(chart: string, checkout: Checkout): string {
   return filesBelow(checkout, joinPaths(chart, 'templates')).map(checkout.text).join('\n');

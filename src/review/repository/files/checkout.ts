@@ -1,5 +1,6 @@
 import { isAbsolute, join, posix, relative, sep } from 'node:path';
 import { memoized } from '#core/object/memoized.ts';
+import { decodeText } from '#core/text/decode-text.ts';
 import { buildFailed, RepositoryError } from '#review/repository/errors.ts';
 import type { Tree, TreeEntry } from '#source/files/tree.ts';
 import { workTree } from '#source/files/work-tree.ts';
@@ -148,9 +149,7 @@ export function openCheckout(
     bytes,
     text: (file) => {
       try {
-        return bytes(file)
-          .toString()
-          .replace(/^\uFEFF/, '');
+        return decodeText(bytes(file));
       } catch {
         return '';
       }

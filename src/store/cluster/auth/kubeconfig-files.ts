@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { decodeText } from '#core/text/decode-text.ts';
 import type { Environment } from '#net/proxy.ts';
 import { ConnectionError } from '#store/cluster/http/connection.ts';
 import type { KubeConfigLike } from '#store/port.ts';
@@ -16,7 +17,7 @@ export interface KubeconfigRequest {
 /** @throws ConnectionError */
 export function readText(file: string, what: string, fix?: string): string {
   try {
-    return readFileSync(file, 'utf8');
+    return decodeText(readFileSync(file));
   } catch (error) {
     throw new ConnectionError(`${what} cannot be read: ${(error as Error).message}${fix ? `; ${fix}` : ''}`);
   }

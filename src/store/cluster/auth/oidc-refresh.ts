@@ -6,6 +6,7 @@ import { isObject } from '#core/object/canonical.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { textMembers } from '#core/object/value-at.ts';
+import { decodeText } from '#core/text/decode-text.ts';
 import { describeFailure, requestOnce, type SingleRequest, secureContextOf } from '#net/request.ts';
 import { type ConnectContext, ConnectionError } from '#store/cluster/http/connection.ts';
 import { YAML_OPTIONS } from './read-kubeconfig.ts';
@@ -53,7 +54,7 @@ async function requestTokens(config: Texts, { env, stop, timeoutMs }: ConnectCon
 
 /** Updates every entry that shares the used refresh token. Replaces the file atomically and keeps its comments. */
 async function storeTokens(file: string, used: Texts, tokens: Texts): Promise<void> {
-  const text = await readFile(file, 'utf8');
+  const text = decodeText(await readFile(file));
   const document = parseDocument(text, YAML_OPTIONS);
   visit(document, {
     Map: (_, map) => {

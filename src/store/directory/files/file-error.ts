@@ -42,7 +42,6 @@ const EXPLANATIONS: Readonly<Record<string, readonly [cause: string, fix: string
   ELOOP: ['it is a symbolic link loop', RESTORE],
   ENOLINK: ['it is a broken symbolic link', `restore the link target, or ${RESTORE}`],
   EEXIST: ['the path already exists', 'move it away'],
-  EILSEQ: ['it is not UTF-8 text', RESTORE],
   EIO: ['the disk reports an error', 'check the disk'],
   ENOTSUP: ['the file system does not support it', NEEDS_LINKS],
   EOPNOTSUPP: ['the file system does not support it', NEEDS_LINKS],

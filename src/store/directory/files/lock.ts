@@ -53,7 +53,6 @@ async function readOrMissing(place: LockContext, name: string): Promise<string |
     return await place.files.read(join(place.root, name));
   } catch (error) {
     if (codeOf(error) === 'ENOENT') return undefined;
-    if (codeOf(error) === 'EILSEQ') return '';
     throw error;
   }
 }

@@ -1,6 +1,8 @@
 // Node loads `promises` on first use, so a command without a state directory starts sooner.
+
 import { constants, promises as fs } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
+import { decodeText } from '#core/text/decode-text.ts';
 import { codeOf, fileError } from './file-error.ts';
 
 export interface DirectoryEntry {
@@ -81,17 +83,12 @@ async function readRegular(file: FileHandle, path: string): Promise<Uint8Array> 
 
 /**
  * Reads a regular file. The type is checked first, because a pipe or device could block the tick forever.
- * @throws system errors, and `EISDIR`, `EFTYPE` (device, socket or pipe), `EFBIG` (over 16 MiB), `ENOLINK`
- * (broken link) or `EILSEQ` (not UTF-8)
+ * @throws system errors, and `EISDIR`, `EFTYPE` (device, socket or pipe), `EFBIG` (over 16 MiB) or `ENOLINK`
+ * (broken link)
  */
 export async function readText(path: string): Promise<string> {
   const file = await openThere(path);
-  const bytes = await readRegular(file, path).finally(() => file.close());
-  try {
-    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-  } catch {
-    throw fileError('EILSEQ', path);
-  }
+  return decodeText(await readRegular(file, path).finally(() => file.close()));
 }
 
 export const nodeFileSystem: StateFiles = {

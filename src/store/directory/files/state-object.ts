@@ -117,7 +117,7 @@ export function parseState(text: string, path: string): StateFileContent {
 }
 
 /** Errors caused by the file's type or content. Retrying does not help. */
-const CONTENT_CODES = ['EILSEQ', 'EISDIR', 'EFTYPE', 'ENXIO', 'EFBIG', 'ELOOP', 'ENOLINK'];
+const CONTENT_CODES = ['EISDIR', 'EFTYPE', 'ENXIO', 'EFBIG', 'ELOOP', 'ENOLINK'];
 
 /** Classifies a file system error from reading a state file. Rethrows other errors. */
 export function classifyStateReadError(error: unknown): StateFileContent {

@@ -97,7 +97,6 @@ async function readTombstone(files: StateFiles, root: string, path: string): Pro
       return { uid: textMember(parseJson(await files.read(file)), 'uid') };
     } catch (error) {
       if (codeOf(error) === 'ENOENT') return undefined;
-      if (codeOf(error) === 'EILSEQ') return { uid: undefined };
       throw error;
     }
   });

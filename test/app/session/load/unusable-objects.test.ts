@@ -1,5 +1,3 @@
-import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { cronJob, job, list } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -97,14 +95,6 @@ describe('an unusable Job manifest', () => {
   ])('%s does not block CronJobs in other namespaces', async (_case, text) => {
     const { codes } = await reconciled({ 'in/b.yaml': text });
     expect(codes).toEqual(['nightly fired', 'other fired']);
-  });
-
-  test('with a non-UTF-8 comment blocks the CronJobs in its namespace', async () => {
-    const cwd = await temporaryFolder({ 'in/a.json': list(NIGHTLY, OTHER) });
-    await writeFile(join(cwd, 'in/b.yaml'), Buffer.from(`${NAMED}# Gr\u00f6\u00dfe\n`, 'latin1'));
-    const { stdout } = await runMinutehand(['reconcile', '-f', 'in', ...NOW, '-o', 'json'], { cwd });
-    expect(stdout).toContain('InvalidEncoding');
-    expect(stdout).toContain('the manifest of Job harbor/run cannot be used');
   });
 
   test('is named in the diagnostic even if the document is truncated', async () => {
