@@ -78,7 +78,9 @@ describe.skipIf(!findPostgres(17))('with a streaming replica', () => {
       const backup = await dumpReplica(db.name, { PGUSER, STANDBY_WAIT_SECONDS: '1' });
       expect(backup.warnings).toBe('');
       expect(backup.contents).toMatch(
-        new RegExp(`^databases ${db.name}\nlagSeconds 0\nidentity \\d+\n(compression zstd\n)?$`),
+        new RegExp(
+          `^databases ${db.name}\nlagSeconds 0\nidentity \\d+\n(compression zstd\n)?tallies ${db.name}=.+\n$`,
+        ),
       );
       expect(backup.notes).toContain(`standby that was up to date at ${backup.standby.dataTime}`);
       expect(await backup.restore()).toMatch(/^destination: .*\noutcome: restored\n$/);
