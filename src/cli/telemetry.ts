@@ -37,7 +37,7 @@ export async function withTelemetry(
   const ping = usable(flags.ping) ?? readPingVariable(log.io) ?? configured.ping;
   const pingFail = usable(flags['ping-fail']) ?? configured.pingFail;
   const pushes = (pushgateway ?? ping ?? pingFail) !== undefined || isOtlpEnabled(io.env);
-  if (flags['dry-run'] !== undefined || record.isSkipped || !pushes) return exitCode;
+  if (flags['dry-run'] !== undefined || record.isSkipped || flags.extra || !pushes) return exitCode;
   const { otlpSink, pingSink, pushgatewaySink } = await import('#app/health/sinks/http-sinks.ts');
   const sinks = [
     pingSink(ping, pingFail),
@@ -64,6 +64,7 @@ export interface TelemetryFlags extends CommonFlags {
   readonly pushgateway?: string;
   readonly ping?: string;
   readonly 'ping-fail'?: string;
+  readonly extra?: boolean;
 }
 
 const URL_FLAGS = ['pushgateway', 'ping', 'ping-fail'] as const;

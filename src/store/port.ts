@@ -223,6 +223,7 @@ export interface LeaseHolder {
   readonly until: Instant;
   /** Set if the expiry is later than a holder with a correct clock could have made it. */
   readonly stuck?: StuckLease;
+  readonly isExtraTick?: true;
 }
 
 /** The time of the last completed tick. An unparsable time is distinct from none. */

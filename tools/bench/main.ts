@@ -30,6 +30,7 @@ import { storedProgramSection } from './stored-program.section.ts';
 import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
 import { talliesSection } from './tallies.section.ts';
 import { validateSection } from './validate.section.ts';
+import { waitsSection } from './waits.section.ts';
 
 /*
  * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [--rows A,B] [--baseline BUNDLE] [SECTION...]
@@ -75,6 +76,7 @@ const SECTIONS: readonly Section[] = [
   ...calendarSections(rounds),
   oneNamespaceSection(Math.ceil(10_000 * size), rounds),
   jobsSection,
+  waitsSection,
   startUpSection(baseline),
   inClusterSection(baseline),
   storedProgramSection(baseline),

@@ -7,6 +7,7 @@ import type { Optional } from '#app/session/options.ts';
 import type { Ports } from '#app/session/ports.ts';
 import { invalidOptions, MinutehandError, type Notice, notice } from '#app/session/result.ts';
 import { isolateNamespaces } from '#app/tick/apply/slow-namespaces.ts';
+import { ordersOnly } from '#app/tick/extra-tick.ts';
 import { isOverlap, withLease } from '#app/tick/lease.ts';
 import { evaluateOptionsOf, loadTickOptions, type PlanOptions } from '#app/tick/plan.ts';
 import type { TickResult } from '#app/tick/tick-result.ts';
@@ -35,9 +36,19 @@ function assertNotificationsHaveLease(
 }
 
 type TickCall = Call<
-  ReconcileOptions & { readonly health?: boolean; readonly isChartTick?: boolean },
+  ReconcileOptions &
+    Optional<{
+      health: boolean;
+      /** The time that the chart gives a tick. Undefined outside the chart. */
+      tickSeconds: number;
+      /** A waiting command has started the tick. It only advances orders, and leaves no sign that ticks run. */
+      isExtra: boolean;
+    }>,
   Ports & SinkPorts
 >;
+
+/** The pod's deadline in the chart and in the kustomize base. */
+const DEFAULT_TICK_SECONDS = 50;
 
 /** Opens the store, takes the Lease and runs one tick. */
 export async function reconcileStore(call: TickCall, observer?: TickObserver): Promise<TickResult> {
@@ -65,17 +76,18 @@ interface SkippedTick {
 }
 
 /**
- * Pods that have waited for a node start together. In the chart, the later ones leave the work to the first.
- * @param tickSeconds the time that the chart gives a tick; undefined outside the chart
+ * Pods that have waited for a node start together. In the chart, the later ones leave the work to the first. An extra
+ * tick leaves it to any other.
  */
 export async function runOrSkipTick(
   call: TickCall,
-  tickSeconds: number | undefined,
   observer: TickObserver,
 ): Promise<TickResult | SkippedTick> {
+  const { isExtra = false, tickSeconds = isExtra ? DEFAULT_TICK_SECONDS : undefined } = call.options;
+  observer.onFacts({ isExtra });
   if (tickSeconds === undefined) return reconcileStore(call, observer);
   try {
-    return await reconcileStore({ ...call, options: { ...call.options, isChartTick: true } }, observer);
+    return await reconcileStore(call, observer);
   } catch (error) {
     if (!isOverlap(error, call.ports.clock(), tickSeconds)) throw error;
     observer.onFacts({ isSkipped: true });
@@ -88,6 +100,15 @@ function slowWriteDeadlineMs({ healthTimeMs, cleanupTimeMs = Infinity }: Config)
   return healthTimeMs === undefined ? cleanupTimeMs : 0.8 * healthTimeMs;
 }
 
+/**
+ * A tick waits for the Lease of an extra tick for up to 60% of its time. An extra tick waits for none, and gives up slow
+ * writes after half as long, so that it ends within that wait.
+ */
+function leaseTimesOf(options: TickCall['options']): Record<'waitMs' | 'writeMs', number> {
+  const waitMs = 0.6 * (options.tickSeconds ?? DEFAULT_TICK_SECONDS) * 1000;
+  return options.isExtra ? { waitMs: 0, writeMs: waitMs / 2 } : { waitMs, writeMs: Infinity };
+}
+
 /** The failures that are only warnings. */
 function toleranceOf(
   options: TickCall['options'],
@@ -96,7 +117,7 @@ function toleranceOf(
   const rejectedWrites = options.rejectedWrites ?? config.rejectedWrites;
   return {
     toleratesRejections: rejectedWrites === 'report',
-    toleratesNamespaceOutage: options.isChartTick === true && rejectedWrites !== 'fail',
+    toleratesNamespaceOutage: options.tickSeconds !== undefined && rejectedWrites !== 'fail',
   };
 }
 
@@ -107,26 +128,31 @@ async function reconcileSession(
   observer: TickObserver | undefined,
 ): Promise<TickResult> {
   const elapsedMs = (): number => ports.clock() - startedMs;
-  const deadlineMs = slowWriteDeadlineMs(opened.config);
+  const { shard, dryRun, isExtra = false } = options;
+  const { waitMs, writeMs } = leaseTimesOf(options);
+  const deadlineMs = Math.min(slowWriteDeadlineMs(opened.config), writeMs);
   const { store, isolation } = isolateNamespaces(opened.store, elapsedMs, deadlineMs);
   const session = { ...opened, store };
-  const { shard, dryRun } = options;
   const lease = dryRun === undefined ? (options.lease ?? session.config.lease) : undefined;
   const notifies = Boolean(session.config.notifications?.sinks?.length) && dryRun === undefined;
   // The run history and the notification state are named after this Lease.
   const named = session.ref.kind === 'cluster' ? lease : DEFAULT_LEASE;
   const tolerance = toleranceOf(options, session.config);
-  const coversAll = session.saved === undefined && selectsAllConfigured(options, session.config);
+  const coversAll = !isExtra && session.saved === undefined && selectsAllConfigured(options, session.config);
   const wantsMetrics = observer !== undefined && (options.health || session.config.telemetry?.health);
-  const readsHealth = (wantsMetrics || notifies) && !dryRun;
+  const readsHealth = (wantsMetrics || notifies) && !dryRun && !isExtra;
   const isHealthOff = !options.health && !session.config.telemetry?.health && !notifies;
   observer?.onStore(session.store);
   const keepsSchedules = readsHealth && session.ref.kind === 'cluster';
-  const applied = await withLease(session, { lease, shard, coversAll }, async (held) => {
+  const applied = await withLease(session, { lease, shard, coversAll, isExtra, waitMs }, async (held) => {
     observer?.onFacts({ lag: held?.lag });
     const { onProgress } = options;
-    const request = { ...evaluateOptionsOf(session, options), onPhaseEnd: observer?.onPhaseEnd };
-    const run = { lease: held, startedMs, onProgress, keepsSchedules, isHealthOff };
+    const request = {
+      ...evaluateOptionsOf(session, options),
+      ...(isExtra && ordersOnly(session)),
+      onPhaseEnd: observer?.onPhaseEnd,
+    };
+    const run = { lease: held, startedMs, onProgress, keepsSchedules, isHealthOff, isExtra };
     const result = await runTick(session, request, { ...run, ...tolerance, isolation });
     observer?.onFacts({ outcome: result.outcome });
     return result;

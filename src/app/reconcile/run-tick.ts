@@ -29,6 +29,8 @@ type RunOptions = ApplyOptions &
     onProgress: (done: number, total: number) => void;
     /** Keeps the long lists of schedules in the result, for the health check. */
     keepsSchedules: boolean;
+    /** An extra tick leaves the sweep to the scheduled ones, which wait for its Lease. */
+    isExtra: boolean;
   }>;
 
 /** The whole tick: read, decide, check, apply, follow up, sweep and report. */
@@ -54,7 +56,7 @@ export async function runTick(
     orders,
     options.onProgress,
   );
-  const swept = await sweep(context, session, postponedSweeps, mainPass);
+  const swept = options.isExtra ? undefined : await sweep(context, session, postponedSweeps, mainPass);
 
   const laterPasses = [followUp, swept].filter((pass) => pass !== undefined);
   const result = buildTickResult(mainPass, laterPasses, isWhole, options.lease?.lag);
@@ -72,7 +74,7 @@ interface TickDecision {
 async function readAndDecide(
   session: Session,
   request: EvaluateOptions,
-  { keepsSchedules }: RunOptions,
+  { keepsSchedules, isExtra }: RunOptions,
   limits: TickLimits,
 ): Promise<TickDecision> {
   const { saved } = session;
@@ -93,7 +95,7 @@ async function readAndDecide(
   assertClockIsNotAhead(session);
   warnIfTimeIsAhead(session);
   await assertPlanIsCurrent(decided, request, isDirectory);
-  if (request.shard === undefined) noteEmptySelection(decided);
+  if (request.shard === undefined && !isExtra) noteEmptySelection(decided);
   return { decided, postponedSweeps };
 }
 

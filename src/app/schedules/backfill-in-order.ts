@@ -1,6 +1,6 @@
 /** Runs the missing slots of a range one after another. */
 
-import { announceNotices, awaitObjects } from '#app/health/status/wait.ts';
+import { announceNotices, awaitObjects, hurry } from '#app/health/status/wait.ts';
 import { resolveNow } from '#app/session/load/session.ts';
 import { MinutehandError, notice, rejected } from '#app/session/result.ts';
 import { findStoredSchedule } from '#app/tick/select/find-schedule.ts';
@@ -9,6 +9,7 @@ import { type Evaluation, evaluate } from '#app/tick/tick.ts';
 import type { ApplyReport } from '#core/change/applied.ts';
 import { countChanges } from '#core/change/change-set.ts';
 import type { Entry } from '#core/decide/settle.ts';
+import { decidedEntries } from '#core/forecast/entries.ts';
 import type { Backfill } from '#core/manual/backfill.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -63,9 +64,12 @@ function assertEarlierRunsFinished({ runs }: Entry, slot: Instant): void {
     throw new MinutehandError('Blocked', `${namesOf([earlier.object])} of an earlier slot is unfinished`);
 }
 
-async function createRuns(sequence: Sequence, slot: Instant): Promise<BackfillOutcome> {
-  const { session, ref } = sequence;
-  const evaluation = await evaluate({ ...session, now: resolveNow(session.ports, session.options) });
+async function createRuns(
+  sequence: Sequence,
+  evaluation: Evaluation,
+  slot: Instant,
+): Promise<BackfillOutcome> {
+  const { ref } = sequence;
   const entry = findStartable(evaluation, ref);
   if (entry.schedule.object.metadata.uid !== sequence.entry.schedule.object.metadata.uid)
     throw rejected('the schedule was deleted or replaced');
@@ -83,18 +87,31 @@ async function pause({ secondsLeft }: Sequence, seconds: number): Promise<void> 
     await new Promise((resolve) => setTimeout(resolve, 1000));
 }
 
+/** The unfinished runs that can hold a slot back: those of the schedule, its group and its predecessor. */
+function blockingRuns(evaluation: Evaluation, ref: ObjectRef): readonly KubeObject[] {
+  const entry = findStartable(evaluation, ref);
+  const related = decidedEntries(evaluation.tick.reconciliation).filter(
+    (one) => one === entry || (one.group !== undefined && one.group === entry.group),
+  );
+  const runs = [...related.flatMap((one) => one.runs), ...(entry.predecessor?.read()?.runs() ?? [])];
+  return runs.filter((run) => !isFinished(run)).map(({ object }) => object);
+}
+
 /** Returns undefined if the wait ends before the slot gets its turn. */
 async function createWhenFree(sequence: Sequence, slot: Instant): Promise<BackfillOutcome | undefined> {
+  const { session, ref } = sequence;
   let announced: string | undefined;
   for (let attempt = 1; sequence.secondsLeft() > 0; attempt += 1) {
+    const evaluation = await evaluate({ ...session, now: resolveNow(session.ports, session.options) });
     try {
-      return await createRuns(sequence, slot);
+      return await createRuns(sequence, evaluation, slot);
     } catch (error) {
       if (!(error instanceof MinutehandError) || error.code !== 'Blocked') throw error;
       if (error.message !== announced)
-        sequence.session.ports.announce?.(notice(`slot ${formatInstant(slot)} is waiting: ${error.message}`));
+        session.ports.announce?.(notice(`slot ${formatInstant(slot)} is waiting: ${error.message}`));
       announced = error.message;
     }
+    await hurry(session, blockingRuns(evaluation, ref));
     await pause(sequence, Math.min(attempt, MAX_PAUSE_SECONDS));
   }
   return undefined;

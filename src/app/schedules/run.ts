@@ -5,6 +5,7 @@ import {
   announceNotices,
   assertCanWait,
   awaitObjects,
+  hurry,
   reportFailure,
   type WaitOptions,
 } from '#app/health/status/wait.ts';
@@ -207,7 +208,8 @@ async function awaitRuns(
   const started = performance.now();
   session.notices.push(notice(`${keyText(keyOf(first))} was created`));
   announceNotices(session);
-  const { run } = await showRunLog(session, kind, first, options, waitSeconds);
+  const onPoll = (latest: KubeObject): Promise<void> => hurry(session, [latest]);
+  const { run } = await showRunLog(session, kind, first, { ...options, onPoll }, waitSeconds);
   // A Plan's run is still open when its log ends, until a tick records the result.
   const left = waitSeconds - (performance.now() - started) / 1000;
   const waiting = { ...session, options: { ...session.options, waitSeconds } };

@@ -3,11 +3,12 @@ import type { Session } from '#app/session/load/session.ts';
 import { MinutehandError, notice, type UseCaseResult } from '#app/session/result.ts';
 import { type Lag, lagOf, withGaps } from '#core/model/lag.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
+import { EXTRA_TICK_SUFFIX } from '#core/text/holder-text.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { TickOutcome } from '#health/telemetry/tick-record.ts';
-import type { AcquiredLease, LeaseHolder, LeaseLock } from '#store/port.ts';
+import type { AcquiredLease, LeaseAcquireResult, LeaseHolder, LeaseLock } from '#store/port.ts';
 import { assertClockIsNotAhead } from './clock-check.ts';
 
 export interface HeldLease extends Pick<AcquiredLease, 'isLost' | 'renewIfDue'> {
@@ -20,7 +21,12 @@ interface LeaseRequest {
   readonly shard: Shard | undefined;
   /** Only a tick that covers every configured schedule is recorded as completed. */
   readonly coversAll: boolean;
+  readonly isExtra: boolean;
+  /** How long to wait for a Lease that an extra tick holds. */
+  readonly waitMs: number;
 }
+
+const POLL_MS = 250;
 
 /** Another process holds the Lease. */
 class LeaseHeldError extends MinutehandError {
@@ -57,8 +63,26 @@ function expiryText({ until, stuck }: LeaseHolder, { namespace, name }: LeaseNam
   return `${why}: ${free}; ${fix}`;
 }
 
-async function acquire({ take, description }: LeaseLock, lease: LeaseName): Promise<AcquiredLease> {
-  const attempt = await take();
+/** An extra tick starts no slot, so a tick that left the work to it would lose its minute. */
+async function takeAfterExtraTick(
+  { ports }: Session,
+  { take }: LeaseLock,
+  waitMs: number,
+): Promise<LeaseAcquireResult> {
+  const end = performance.now() + waitMs;
+  for (;;) {
+    const attempt = await take();
+    const isWorthWaiting = attempt.state === 'held' && attempt.by.isExtraTick && !attempt.by.stuck;
+    if (!isWorthWaiting || performance.now() >= end || ports.isStopped()) return attempt;
+    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  }
+}
+
+function acquiredLease(
+  attempt: LeaseAcquireResult,
+  { description }: LeaseLock,
+  lease: LeaseName,
+): AcquiredLease {
   if (attempt.state === 'taken') return attempt.lease;
   if (attempt.state === 'failed') {
     const fix = attempt.fix === undefined ? '' : `; ${attempt.fix}`;
@@ -98,8 +122,8 @@ function joinLeases(a: HeldLease, b: HeldLease): HeldLease {
 }
 
 /**
- * Holds the Lease while `use` runs. Throws at once if another process holds it. A single tick with the configuration
- * of a sharded installation holds the Lease of every shard.
+ * Holds the Lease while `use` runs. Throws at once if another process holds it, unless that is an extra tick. A single
+ * tick with the configuration of a sharded installation holds the Lease of every shard.
  */
 export function withLease<R extends Completed>(
   session: Session,
@@ -119,15 +143,16 @@ export function withLease<R extends Completed>(
 
 async function withOneLease<R extends Completed>(
   session: Session,
-  { lease, shard, coversAll }: LeaseRequest,
+  { lease, shard, coversAll, isExtra, waitMs }: LeaseRequest,
   use: (held?: HeldLease) => Promise<R>,
 ): Promise<R> {
   const { store, ports, now, notices } = session;
   if (lease === undefined || store.openLease === undefined) return use();
   const name = leaseName(lease, shard);
   const onRead = (): void => assertClockIsNotAhead(session);
-  const watermark = store.openLease({ ...name, holder: await ports.holder(), onRead });
-  const held = await acquire(watermark, name);
+  const holder = (await ports.holder()) + (isExtra ? EXTRA_TICK_SUFFIX : '');
+  const watermark = store.openLease({ ...name, holder, onRead });
+  const held = acquiredLease(await takeAfterExtraTick(session, watermark, waitMs), watermark, name);
   const lag = coversAll ? readLag(held, watermark, session) : undefined;
   const release = async (isCompleted: boolean): Promise<boolean> => {
     const released = await (isCompleted ? held.release(now, lag?.gaps) : held.release(undefined));

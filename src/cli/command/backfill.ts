@@ -57,7 +57,8 @@ If concurrencyPolicy is Forbid or Replace, each call starts one slot, and only i
 Nothing starts during an exclusion, or before a due member of the schedule's concurrency group.
 
 With --wait, the command runs the whole range in order, and waits for whatever blocks it. It stops if a run
-fails or is deleted. Slots that no tick has handled yet are left to the ticks.
+fails or is deleted. Slots that no tick has handled yet are left to the scheduled ticks. For a Plan's
+runs, it starts extra ticks, if you may create Jobs in Minutehand's namespace.
 
 With -f, runs are written to the state directory (default: ./.minutehand).`,
   examples: {

@@ -74,6 +74,7 @@ const FLAGS = {
   ),
   ...telemetryFlags,
   health: switchFlag('Also push the health of each schedule, and keep its run history'),
+  extra: switchFlag('Only advance backups, restores, restore tests and managed Jobs, as an extra tick'),
   prune: switchFlag('Remove the state and runs of objects whose manifest is gone; not with -n or -l'),
 } as const;
 type Flags = FlagValues<typeof FLAGS>;
@@ -93,6 +94,9 @@ schedules, and each has its own Lease.
 With --plan, the decision is recomputed for the time of the saved plan. It is applied only if the
 objects, versions, verdicts and writes match. Pass the same flags as to plan, including --state. The
 saved plan has masked secrets, so it is only compared and never written.
+
+A command that waits, such as restore --wait, starts ticks with --extra. They start no slot, are not
+recorded as completed, and send no alerts, metrics or pings. Other ticks wait for their Lease.
 
 If the configuration has notification sinks, the tick then reads the health of all schedules and
 reports changes. A sink that has failed for ten minutes makes the tick exit with 3.
@@ -131,6 +135,8 @@ function flagConflict(flags: Flags, isCluster: boolean): string | undefined {
     return '--plan-max-age requires --plan';
   if (flags.plan === '-' && flags.filename?.includes('-'))
     return '--plan and -f cannot both read standard input';
+  if (flags.extra && (flags.plan ?? flags['dry-run']) !== undefined)
+    return '--extra cannot be used with --plan or --dry-run';
   if (!flags.prune) return undefined;
   if (isCluster) return '--prune requires -f: it only applies to a state directory';
   return hasFilters(selectionOf(optionsOf(flags), {}))
@@ -158,9 +164,17 @@ async function reconcileAndPrint(
   if (dryRun === 'client') return presentPlan(io, flags, options);
 
   const progress = startProgress(io, (done, total) => `applied ${done} of ${total} schedules`);
-  const { health, 'rejected-writes': rejectedWrites } = flags;
-  const tickOptions = { ...options, dryRun, health, rejectedWrites, onProgress: progress.update };
-  const result = await runOrSkipTick({ ports: io, ref: store, options: tickOptions }, tickSeconds, observer);
+  const { health, extra: isExtra, 'rejected-writes': rejectedWrites } = flags;
+  const tickOptions = {
+    ...options,
+    dryRun,
+    health,
+    rejectedWrites,
+    tickSeconds,
+    isExtra,
+    onProgress: progress.update,
+  };
+  const result = await runOrSkipTick({ ports: io, ref: store, options: tickOptions }, observer);
   progress.clear();
   if ('skipped' in result) {
     printNotice(io, result.skipped);

@@ -64,7 +64,8 @@ lost, have failed their test, or were taken after a failed restore or in a rebui
 restore. For backup/NAME, it takes that Backup.
 
 The command shows what it chose and what it overwrites, and asks before it creates the RestoreJobs.
-The next tick starts them. Keep the application's writers stopped until the restore has succeeded.
+A tick starts them. Keep the application's writers stopped until the restore has succeeded. While the
+command waits, it starts extra ticks, if you may create Jobs in Minutehand's namespace.
 
 If a choice is doubtful, such as after a collapse in size, the command lists the candidates and
 restores nothing. Add one of them as backup/NAME, also together with --lost or --all.

@@ -68,6 +68,9 @@ If concurrencyPolicy is Forbid or Replace, an unfinished run blocks a manual run
 An unfinished restore into a Plan's application blocks a manual run of that Plan, and holds its
 scheduled runs too. --despite-running overrides these checks for the manual run.
 
+While the command waits for a Plan's run, it starts extra ticks, if you may create Jobs in Minutehand's
+namespace.
+
 With -f, objects are written to the state directory (default: ./.minutehand).
 
 Without -n, the schedule must be in the context's namespace. If the context names none, all namespaces are

@@ -24,7 +24,9 @@ export const command = defineCommand({
   brief: 'Test a Backup by restoring it',
   description: `Requests a restore test. The next tick starts a Job from the strategy's verifyTemplate, which
 restores the Backup into a throwaway server and runs the Plan's check. The application is not touched.
-The result is stored on the Backup, and a failure makes its Plan unhealthy.`,
+The result is stored on the Backup, and a failure makes its Plan unhealthy.
+
+With --wait, the command starts extra ticks, if you may create Jobs in Minutehand's namespace.`,
   examples: {
     "Test a Plan's newest Backup": 'verify plan/orders -n shop',
     'Fail unless the test passes in time': 'verify backup/orders-29932800 -n shop --wait 30m',

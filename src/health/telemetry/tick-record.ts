@@ -38,6 +38,8 @@ export interface TickRecord {
   readonly exitCode: number;
   /** The tick did nothing, because another one was running. */
   readonly isSkipped?: boolean;
+  /** A waiting command has started the tick. */
+  readonly isExtra?: boolean;
   /** Unset if the tick failed before reading the clock. */
   readonly now?: Instant;
   /** Unset if the tick failed before applying. */

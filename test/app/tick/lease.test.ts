@@ -158,6 +158,37 @@ describe('a tick with a Lease', () => {
     },
   );
 
+  test('waits while an extra tick holds the Lease, and then completes', async () => {
+    await reconcile('02:58:10');
+    holdIt('03:00:05', { holderIdentity: `${OTHER}/extra` });
+    const reads = () => server.requests().filter(({ path }) => path.endsWith('/leases/tick')).length;
+    const before = reads();
+    const tick = reconcile('03:00:10');
+    await expect.poll(reads, { timeout: 20_000 }).toBeGreaterThan(before + 1);
+    holdIt('03:00:05', { holderIdentity: '' });
+    expect([(await tick).code, completed()]).toEqual([0, '2026-06-10T03:00:10Z']);
+  });
+
+  test('gives up that wait within its time', async () => {
+    await reconcile('02:58:10');
+    holdIt('03:00:05', { holderIdentity: `${OTHER}/extra` });
+    const { code, stderr } = await reconcile('03:00:10', LEASED, { env: { MINUTEHAND_TICK_SECONDS: '1' } });
+    expect([code, stderr]).toEqual([1, expect.stringContaining('is held by process 99')]);
+  });
+
+  test('with --extra starts no slot, records no completed tick or gap, and pings nothing', async () => {
+    await reconcile('01:00:10');
+    const [{ url, received }, before] = [await startReceiver(), writes().length];
+    const flags = [...LEASED, '--extra', '--ping', url, '--ping-fail', url, '--pushgateway', url];
+    expect((await reconcile('03:00:10', flags)).code).toBe(0);
+    expect(writes().slice(before)).toEqual(['PATCH leases/tick', 'PATCH leases/tick']);
+    expect(lease()?.metadata.annotations).toEqual({
+      'minutehand.dev/last-completed': '2026-06-10T01:00:10Z',
+    });
+    holdIt('02:59:10');
+    expect([(await reconcile('02:59:10', flags)).code, received]).toEqual([0, []]);
+  });
+
   const DELETE = 'if no tick is running, release it with kubectl delete lease tick -n ops\n';
   const STUCK: readonly (readonly [what: string, renewed: string, more: JsonObject, reported: string])[] = [
     [

@@ -43,6 +43,7 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
     ...OUTPUT,
     '--dry-run client|server',
     '--plan FILE',
+    '--extra',
     '--plan-max-age DURATION',
     '--lease NAMESPACE/NAME',
     '--log-format auto|text|json',

@@ -20,7 +20,7 @@ function withDumpTime(spec: PodSpec, at: string): PodSpec {
 }
 
 /** Runs the containers of a pod, and writes its status. Returns the name and output of the one that failed. */
-async function runPod(
+export async function runPod(
   server: ApiServer,
   { metadata, spec },
   secrets: Secrets,

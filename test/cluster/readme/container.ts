@@ -43,7 +43,7 @@ async function mount(server: ApiServer, { metadata, spec }: Pod): Promise<string
  * Starts Minutehand's container as a process: the bundle of its image or the chart's loader, with its arguments, its volumes
  * and a token of its ServiceAccount. The token comes in a kubeconfig, because a test cannot write to the pod's usual path.
  */
-async function startMinutehand(server: ApiServer, pod: Pod, images: string) {
+async function startMinutehand(server: ApiServer, pod: Pod, images: string, env: object) {
   const { metadata, spec } = pod;
   const [{ image, command, args, workingDir = '/' }] = spec.containers;
   const root = await mount(server, pod);
@@ -54,17 +54,28 @@ async function startMinutehand(server: ApiServer, pod: Pod, images: string) {
   return spawn(process.execPath, [...program, ...here], {
     cwd: join(root, workingDir),
     // The kubelet tells every pod where the API server is; a kubeconfig wins over it.
-    env: { KUBECONFIG: kubeconfig, KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443' },
+    env: {
+      KUBECONFIG: kubeconfig,
+      KUBERNETES_SERVICE_HOST: '10.0.0.1',
+      KUBERNETES_SERVICE_PORT: '443',
+      ...env,
+    },
   });
 }
 
 /**
  * A container with another command runs that program of the host.
  * @param images where `docker push` puts them
+ * @param env further variables for Minutehand
  */
-export async function startContainer(server: ApiServer, pod: Pod, images: string): Promise<Container> {
+export async function startContainer(
+  server: ApiServer,
+  pod: Pod,
+  images: string,
+  env = {},
+): Promise<Container> {
   const [program = NODE, ...args] = pod.spec.containers[0].command ?? [];
-  const child = program === NODE ? await startMinutehand(server, pod, images) : spawn(program, args);
+  const child = program === NODE ? await startMinutehand(server, pod, images, env) : spawn(program, args);
   let text = '';
   for (const stream of [child.stdout, child.stderr]) {
     stream.setEncoding('utf8').on('data', (piece: string) => {

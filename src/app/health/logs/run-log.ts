@@ -152,7 +152,7 @@ export async function showRunLog(
   session: Session,
   kind: ScheduleKind,
   run: KubeObject,
-  options: LogOptions,
+  options: LogOptions & { readonly onPoll?: (run: KubeObject) => Promise<void> },
   seconds = Infinity,
 ): Promise<RunLog> {
   const showOnce = noticeWriter(session);
@@ -174,6 +174,7 @@ export async function showRunLog(
   const canFollow = state.whyPodsUnread === undefined;
   while (canFollow && needsAnotherPoll(state)) {
     if (awaitsContainer(state)) await reportProgress(state.run);
+    await options.onPoll?.(state.run);
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     state = await readRunState(session, kind, state.run);
     // `--tail` applies only to the first poll. A container that starts later is printed from its first line.

@@ -2,19 +2,25 @@
 
 import { objectsIn } from '#app/session/load/list.ts';
 import type { Session } from '#app/session/load/session.ts';
-import { RESTORE_JOB } from '#backups/api/resources.ts';
+import { BACKUP, RESTORE_JOB } from '#backups/api/resources.ts';
 import { testJobName, verificationOf } from '#backups/restore-test/verification.ts';
 import { workloadName } from '#core/kind/workload.ts';
 import type { LogTail } from '#core/model/container-log.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Listing } from '#core/model/observed.ts';
+import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { POD } from '#kubernetes/api/resources.ts';
 import { jobCause } from '#kubernetes/pods/pod-cause.ts';
 import { readLogs } from './read-logs.ts';
 
-function jobNameOf({ ports }: Session, object: KubeObject): string {
+/** Names the awaited work in a progress line. */
+export function subjectOf(object: KubeObject): string {
+  return `${object.kind === BACKUP.kind ? 'the test of ' : ''}${keyText(keyOf(object))}`;
+}
+
+export function jobNameOf({ ports }: Session, object: KubeObject): string {
   const { verifyingSince } = verificationOf(object);
   if (verifyingSince !== undefined) return testJobName(object, verifyingSince);
   if (object.kind === RESTORE_JOB.kind) return `${object.metadata.name}-restore`;

@@ -15,7 +15,7 @@ import { causeText } from '#kubernetes/pods/cause.ts';
 import { parseCause } from '#kubernetes/pods/parse-cause.ts';
 import { jobCause, podCauseText } from '#kubernetes/pods/pod-cause.ts';
 import { causeKey } from '#kubernetes/pods/same-cause.ts';
-import { readOrderLog, readOrderPods } from './order-job.ts';
+import { readOrderLog, readOrderPods, subjectOf } from './order-job.ts';
 import { listWarnings } from './read-health.ts';
 
 export type WaitOptions = Optional<{
@@ -34,6 +34,12 @@ export function assertCanWait({ ref, options }: Call<WaitOptions & WriteOptions>
 /** Shows the notices now, so that a wait does not hold them back until it is too late to act. */
 export function announceNotices({ ports, notices }: Session): void {
   if (ports.announce) notices.splice(0).forEach(ports.announce);
+}
+
+/** Starts an extra tick if one of these unfinished objects waits for a tick. */
+export async function hurry(session: Session, objects: readonly KubeObject[]): Promise<void> {
+  const { hurryOrders } = await import('#app/health/extra-ticks/extra-ticks.ts');
+  await hurryOrders(session, objects);
 }
 
 /** Returns the objects once none is open, or as they are when the time is up. A failed read is tried again. */
@@ -61,7 +67,10 @@ export async function awaitObjects(
   let latest = objects;
   const end = performance.now() + seconds * 1000;
   while (performance.now() < end && latest.some(isOpen) && !ports.isStopped()) {
-    if (isShown) await Promise.all(latest.filter(isOpen).map(report));
+    if (isShown) {
+      await Promise.all(latest.filter(isOpen).map(report));
+      await hurry(session, latest.filter(isOpen));
+    }
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     latest = await Promise.all(latest.map((object) => (isOpen(object) ? reread(object) : object)));
   }
@@ -160,7 +169,7 @@ export function progressReporter(
   const seen = new Set<string>();
   const isNew = (...parts: unknown[]): boolean => seen.size < seen.add(parts.join()).size;
   return async (object) => {
-    const name = `${object.kind === BACKUP.kind ? 'the test of ' : ''}${keyText(keyOf(object))}`;
+    const name = subjectOf(object);
     const waited = clock() - started;
     if (!announce || !isNew(name, object.metadata.resourceVersion, Math.floor(waited / INSPECTION_MS)))
       return;

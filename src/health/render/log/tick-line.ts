@@ -89,12 +89,13 @@ const MAX_CAUSE = 400;
 const ENDS: Readonly<Record<number, string>> = { 0: 'done', 3: 'partly done' };
 
 function sentence(
-  { exitCode, durations, isSkipped }: TickRecord,
+  { exitCode, durations, isSkipped, isExtra }: TickRecord,
   { orders, changes }: OutcomePart,
   verdicts: readonly Verdict[],
 ): string {
-  if (isSkipped) return 'tick skipped, because another tick is running';
-  const end = `tick ${ENDS[exitCode] ?? 'failed'} in ${durations.total} ms`;
+  const tick = isExtra ? 'extra tick' : 'tick';
+  if (isSkipped) return `${tick} skipped, because another tick is running`;
+  const end = `${tick} ${ENDS[exitCode] ?? 'failed'} in ${durations.total} ms`;
   if (changes === undefined) return end;
   const sums = verdicts.length === 0 ? '' : `: ${verdictCounts(verdicts)}`;
   const written = Object.entries(changes.outcomes).map(([word, count]) => `${grouped(count)} ${word}`);

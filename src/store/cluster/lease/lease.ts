@@ -2,7 +2,7 @@ import { LAST_COMPLETED_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, LEASE } from '#core/object/resource.ts';
-import { lockHolderText } from '#core/text/holder-text.ts';
+import { EXTRA_TICK_SUFFIX, lockHolderText } from '#core/text/holder-text.ts';
 import { instant, parseInstant } from '#core/time/instant.ts';
 import type { LastCompletedTick, LeaseHolder } from '#store/port.ts';
 
@@ -73,6 +73,7 @@ export function holderOf(
     since: since === undefined ? undefined : instant(since / 1000),
     until: instant(Math.ceil(Math.min(until, LAST_MS) / 1000)),
     ...(isStuck ? { stuck: { aheadSeconds: ahead < LEASE_SECONDS ? 0 : ahead } } : {}),
+    ...(holder.endsWith(EXTRA_TICK_SUFFIX) && { isExtraTick: true }),
   };
 }
 

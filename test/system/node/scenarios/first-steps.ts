@@ -7,7 +7,15 @@ import { blocksOf, sectionOf } from '#test/cluster/readme/blocks.ts';
 import { withDistantSlot } from '#test/cluster/support/distant-slot.ts';
 import { runInTerminal } from '#test/support/terminal.ts';
 import { IMAGES } from '#test/system/node/images.ts';
-import { eventually, get, KUBECONFIG, kubectl, SHOP, SYSTEM } from '#test/system/node/support/cluster.ts';
+import {
+  endOf,
+  eventually,
+  get,
+  KUBECONFIG,
+  kubectl,
+  SHOP,
+  SYSTEM,
+} from '#test/system/node/support/cluster.ts';
 import { POSTGRESQL } from '#test/system/node/support/databases.ts';
 import { cronJob, podSpec, shell, soon } from '#test/system/node/support/manifests.ts';
 import { statefulSet } from '#test/system/node/support/plans.ts';
@@ -202,5 +210,26 @@ export function defineFirstSteps(): void {
     expect(new Set(texts.match(/`(CronJob|Plan) \S+`/g))).toEqual(
       new Set(['`CronJob default/nightly`', '`CronJob default/broken`']),
     );
+  });
+
+  test("the guide's restore takes its undo Backup and restores, with extra ticks", {
+    timeout: 3_600_000,
+  }, async () => {
+    const original = await POSTGRESQL.run(POSTGRESQL.read);
+    await POSTGRESQL.run("UPDATE orders SET item = 'changed' WHERE id = 1");
+    const [restore] = /^minutehand restore .*/m.exec(
+      follow('docs/backups/backups.md', 'Back up and restore'),
+    );
+    const output = await run(`${restore} --yes`);
+    expect(await POSTGRESQL.run(POSTGRESQL.read)).toBe(original);
+    expect((await get('backups -n shop')).items).toHaveLength(2);
+    // A scheduled tick may come first for some of the four steps.
+    expect(output).toMatch(/Job shop\/\S+: waiting for an extra tick, Job minutehand\/minutehand-extra-\d+/);
+    const hasEnded = async () => {
+      const { items } = await get('jobs -n minutehand -l app.kubernetes.io/component=extra-tick');
+      return items.length > 0 && items.every(endOf) && items;
+    };
+    const jobs = await eventually('the extra ticks have ended', hasEnded);
+    expect(jobs.map((job) => endOf(job).type)).toContain('Complete');
   });
 }
