@@ -1,5 +1,6 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
+import { type Instant, parseInstant } from '#core/time/instant.ts';
 import { withoutAnnotatedAnchor } from './annotated-anchor.ts';
 import { isHandedOver } from './handover.ts';
 import type { ScheduleKind, Settings } from './kind.ts';
@@ -118,6 +119,16 @@ export function isJustHandedBack(kind: ScheduleKind, object: KubeObject): boolea
   return (
     foreignManager(object, [handover.slotField]) === undefined &&
     managedFields.some(({ subresource, time = '' }) => !subresource && time >= written)
+  );
+}
+
+/** A hand-back is an edit. It may have followed a tick that started the slot after `anchor`, and was killed. */
+export function mayBeHandedBack(kind: ScheduleKind, object: KubeObject, anchor: Instant): boolean {
+  const { managedFields = [] } = object.metadata;
+  const isLaterEdit = ({ subresource, time = '' }: ManagedFieldsEntry): boolean =>
+    !subresource && (parseInstant(time) ?? anchor) > anchor;
+  return (
+    kind.rules.handover !== undefined && (isJustHandedBack(kind, object) || managedFields.some(isLaterEdit))
   );
 }
 

@@ -70,7 +70,7 @@ function hasObjects(listing: Listing): boolean {
   return listing.state === 'read' && listing.objects.length + (listing.unreadable?.length ?? 0) > 0;
 }
 
-function runTypes({ run, workload }: ScheduleKind): readonly ResourceType[] {
+export function runTypes({ run, workload }: ScheduleKind): readonly ResourceType[] {
   return workload === undefined ? [run] : [run, workload.resource];
 }
 
@@ -209,7 +209,8 @@ export function namespaceOf({ schedule }: Entry): string {
  */
 export function eventNamespaces({ changeSet, entries, emitsEvents }: Reconciliation): ReadonlySet<string> {
   if (!emitsEvents) return new Set();
-  const firing = decidedEntries({ entries }).filter(isFire);
+  const ours = decidedEntries({ entries }).filter(({ isLeftToOthers }) => isLeftToOthers === undefined);
+  const firing = ours.filter(isFire);
   const uids = new Set(firing.map(({ schedule }) => schedule.object.metadata.uid));
   const again = firing.filter(({ decision }) => decision.owed.lateSeconds >= FRESH_SECONDS);
   const emitting = [...changeSet.schedules.filter(({ uid }) => !uids.has(uid)), ...changeSet.works];

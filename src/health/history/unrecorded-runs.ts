@@ -7,6 +7,7 @@ import { exceedsSuccessGap } from '#core/object/success-gap.ts';
 import { enumerateSlots } from '#core/slot/search.ts';
 import { withoutLowerBound } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { TICK_SECONDS } from '#core/time/units.ts';
 import { hasResult, type ScheduleHistory } from './records.ts';
 import { lastSuccessOf } from './summary.ts';
 
@@ -30,7 +31,7 @@ export function isSettled(history: ScheduleHistory, { metadata }: KubeObject, no
 /** The names of the runs whose results the history lacks. Undefined if the namespace must be listed instead. */
 export function unrecordedRunNames(
   { series: [series] }: ScheduleHistory,
-  { schedule, decision }: Entry,
+  { schedule, decision, isLeftToOthers }: Entry,
   now: Instant,
 ): readonly string[] | undefined {
   if (series === undefined) return undefined;
@@ -44,6 +45,9 @@ export function unrecordedRunNames(
   const last = records.findLast(({ isManual }) => !isManual)?.last;
   const slots = new Set([...due, last ?? [], schedule.anchorFrom === 'status' ? schedule.anchor : []].flat());
   for (const record of records) if (hasResult(record)) slots.delete(record.slot);
+  // A controller records a slot when it starts the run. A later tick looks for the run even without that record.
+  if (isLeftToOthers)
+    for (const slot of due) if (slot > schedule.anchor && now - slot < TICK_SECONDS) slots.delete(slot);
   const planned = [...slots].flatMap((slot) => schedule.planRuns(slot, timing).runs.map(({ name }) => name));
   return [...new Set([...active, ...planned])];
 }

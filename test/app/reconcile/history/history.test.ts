@@ -440,6 +440,23 @@ describe('cost', () => {
     ]);
   });
 
+  test.each([
+    [10, []],
+    [70, [`get jobs report-${(START + HOUR) / 60}`]],
+  ])(
+    '%i s after a slot that the controller has not started, only health reads Jobs, and nothing reads events',
+    async (late, lookups) => {
+      const annotations = { ...hourly.metadata.annotations, stopped: 'true' };
+      const stopped = { ...hourly, metadata: { ...hourly.metadata, annotations } };
+      const cluster = simulatedCluster([stopped], { isLarge: true, config: { jobDriver: 'off' } });
+      await cluster.ticksAt([START + 10, START + HOUR - 50]);
+      cluster.reads.length = 0;
+      await cluster.tickAt(START + HOUR + late);
+      const reads = cluster.reads.filter((one) => / (jobs|events)/.test(one));
+      expect(reads).toEqual(['list jobs', 'list jobs that have not succeeded', ...lookups]);
+    },
+  );
+
   test('three shards that tick at once record every schedule', async () => {
     const schedules = every(1, 0, 12).map((index) => nativeCronJob(`job-${index}`, '0 * * * *'));
     const cluster = simulatedCluster(schedules, { ttl: 100 });
