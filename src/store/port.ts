@@ -77,6 +77,8 @@ export type PrepareResult =
 export interface ListOptions {
   /** List only these namespaces. Ignored for cluster-scoped types. */
   readonly namespaces?: readonly string[];
+  /** Lists all namespaces even if the store was opened for one, and keeps this type to it. */
+  readonly isClusterWide?: boolean;
   /**
    * A store may omit objects with this field value from a cluster-wide list. It records that in the listing's
    * scope, and no namespace then counts as fully read.

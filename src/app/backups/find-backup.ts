@@ -46,16 +46,18 @@ function selectReadyBackup(points: readonly RestorePoint[], name: string, sessio
 /** Finds a Ready Backup by name. Other Backups are listed only if it is missing, to suggest a name or namespace. */
 export async function findReadyBackup(session: Session, name: string): Promise<RestorePoint> {
   const { store } = session;
-  const { namespace } = session.options;
-  const bounds = namespace === undefined ? {} : { namespaces: [namespace] };
-  let points = dnsSubdomainProblem(name) ? [] : await readRestorePoints(store, { ...bounds, name });
-  if (!points.some(({ key }) => key.name === name))
+  const hasName = (points: readonly RestorePoint[]): boolean => points.some(({ key }) => key.name === name);
+  const named = async (isClusterWide: boolean): Promise<readonly RestorePoint[]> =>
+    dnsSubdomainProblem(name) ? [] : readRestorePoints(store, { name, isClusterWide });
+  let points = await named(false);
+  if (!hasName(points) && session.options.namespace !== undefined) points = await named(true);
+  if (!hasName(points))
     points = await readRestorePoints(store, {
       records: 'none',
       reduce: (page) => {
         const names = page.map(({ metadata }) => metadata.name);
         const near = nearestName(name, names);
-        return page.filter(({ metadata }) => metadata.name === name || metadata.name === near);
+        return page.filter(({ metadata }) => metadata.name === near);
       },
     });
   return selectReadyBackup(points, name, session);

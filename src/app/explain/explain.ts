@@ -12,6 +12,7 @@ import { listTypes, objectsIn } from '#app/session/load/list.ts';
 import { isSelected } from '#app/session/load/select.ts';
 import type { Call, Loaded, Session } from '#app/session/load/session.ts';
 import { didYouMean, MinutehandError, notice, type UseCaseResult } from '#app/session/result.ts';
+import { withQueueElsewhere } from '#app/tick/queue-elsewhere.ts';
 import { preferContextNamespace } from '#app/tick/select/context-namespace.ts';
 import { findSchedule, kindsFor } from '#app/tick/select/find-schedule.ts';
 import {
@@ -158,12 +159,12 @@ async function narrowSessionToBackupObject(session: Session, { types, name }: Ob
         reduce: (page) => page.filter(isRelated),
       }),
     });
-  return {
+  return withQueueElsewhere({
     ...session,
     drivers,
     kinds: session.kinds.filter(({ resource }) => resource === PLAN),
     store: { ...store, list },
-  };
+  });
 }
 
 /** The schedule's unfinished orders, or its latest one if all have finished. */

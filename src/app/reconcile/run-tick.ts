@@ -3,7 +3,9 @@ import type { Optional } from '#app/session/options.ts';
 import { assertClockIsNotAhead, warnIfTimeIsAhead } from '#app/tick/clock-check.ts';
 import { trackCreatedOrders } from '#app/tick/created-orders.ts';
 import { decideFollowUp } from '#app/tick/follow-up.ts';
+import { evaluateForNamespace } from '#app/tick/one-namespace.ts';
 import { assertPlanIsCurrent } from '#app/tick/plan.ts';
+import { withQueueElsewhere } from '#app/tick/queue-elsewhere.ts';
 import { keepSchedules } from '#app/tick/reuse-schedules.ts';
 import { type EvaluateOptions, type Evaluation, evaluate, noteEmptySelection } from '#app/tick/tick.ts';
 import { type TickLimits, tickLimits } from '#app/tick/tick-limits.ts';
@@ -86,9 +88,10 @@ async function readAndDecide(
   // A saved plan and a dry run show all changes in one pass.
   const mayPostpone = !saved && !session.options.dryRun;
   const postponedSweeps = new Set<string>();
-  const decided = await evaluate(session, {
+  const decided = await evaluateForNamespace(withQueueElsewhere(session), {
     ...request,
-    ...(mayPostpone && { postponedSweeps }),
+    // The health check reports on the schedules that other controllers run.
+    ...(mayPostpone && { postponedSweeps, omitsForecasts: keepsSchedules }),
     ...(keepsSchedules && { reads: { withEdits: session.kinds.map(({ resource }) => resource) } }),
   }).finally(() => session.ports.isStopped() && limits.isStopped()); // Logs a signal that ended the reads.
 

@@ -1,9 +1,10 @@
-import { type Call, prepareStore } from '#app/session/load/session.ts';
+import { type Call, prepareStore, type Session } from '#app/session/load/session.ts';
 import type { Optional, WriteOptions } from '#app/session/options.ts';
 import { invalidOptions, MinutehandError, notice, type UseCaseResult } from '#app/session/result.ts';
-import { findEachSchedule, findSchedule } from '#app/tick/select/find-schedule.ts';
+import { joinDiagnostics } from '#app/tick/join-plans.ts';
+import { findEachSchedule, findSchedule, scheduleOnlyTickOptions } from '#app/tick/select/find-schedule.ts';
 import { parseScheduleKind, parseScheduleRef } from '#app/tick/select/object-ref.ts';
-import { type Evaluation, resultStatusOfReads } from '#app/tick/tick.ts';
+import { type EvaluateOptions, type Evaluation, evaluate, resultStatusOfReads } from '#app/tick/tick.ts';
 import { withEvaluation } from '#app/tick/with-evaluation.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
@@ -15,9 +16,11 @@ import { handoverAdvice } from '#core/kind/handover.ts';
 import { type FieldOwners, fieldOwners, writerOf } from '#core/kind/writer.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { diagnosticsAbout, isError } from '#core/model/diagnostic.ts';
-import { keyOf, keyText } from '#core/object/key.ts';
+import { typeId } from '#core/model/observed.ts';
+import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
+import { runTypes } from '#core/read-plan/reading.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
 import { sendsSummary, startsTicks } from '#kubernetes/api/tick-cron-job.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
@@ -72,7 +75,7 @@ export async function adoptMany(
   const refs = 'all' in which ? undefined : which.map((name) => parseScheduleRef(ports, name));
   const types = 'all' in which && which.kind !== undefined ? parseScheduleKind(ports, which.kind) : undefined;
   const names = 'all' in which ? [] : which;
-  return withEvaluation({ ...call, names, startsRuns: true }, async (evaluation) => {
+  const use = async (evaluation: Evaluation): Promise<UseCaseResult<AdoptManyDocument>> => {
     const { reconciliation, settings } = evaluation.tick;
     const isCandidate = ({ kind, schedule }: Entry): boolean => {
       const writer = writerOf(kind, schedule.object, settings);
@@ -85,15 +88,49 @@ export async function adoptMany(
     const excluded = candidates.filter(({ schedule }) => !isCovered(evaluation, schedule.object));
     if (excluded.length > 0)
       evaluation.notices.push(notice(exclusionText(excluded.map(({ schedule }) => schedule.object))));
-    const entries =
+    const chosen =
       refs === undefined
         ? candidates.filter(({ schedule }) => isCovered(evaluation, schedule.object))
         : findEachSchedule(evaluation, refs).map((schedule) => adoptable(evaluation, schedule));
-    const adoptOne = await adopterFor(evaluation, call.options);
+    const needsRuns = refs === undefined && call.options.resetAnchor && chosen.length > 0;
+    const [decided, entries] = needsRuns ? await withRuns(evaluation, chosen) : [evaluation, chosen];
+    const adoptOne = await adopterFor(decided, call.options);
     const schedules = await mapLimited(entries, evaluation.store.writesAtOnce, adoptOne);
     const document: AdoptManyDocument = { formatVersion: 1, schedules };
-    return { ...conclude(evaluation, entries, schedules), document: () => document };
+    return { ...conclude(decided, entries, schedules), document: () => document };
+  };
+  return withEvaluation({ ...call, names, startsRuns: true }, use, async (session) => [
+    session,
+    refs ? {} : withoutRuns(session),
+  ]);
+}
+
+/** Only the managedFields of a schedule show whether it can be adopted. */
+function withoutRuns(session: Session): EvaluateOptions {
+  const known = new Map(
+    session.kinds.flatMap(runTypes).map((type) => [typeId(type), { state: 'read', objects: [] } as const]),
+  );
+  return { ...scheduleOnlyTickOptions(session), reads: { known } };
+}
+
+/** Decides these schedules again, with the runs of their namespaces. */
+async function withRuns(
+  first: Evaluation,
+  chosen: readonly Entry[],
+): Promise<readonly [Evaluation, readonly Entry[]]> {
+  const keys = chosen.map(({ schedule }) => keyOf(schedule.object));
+  const ids = new Set(keys.map(keyId));
+  const kinds = [...new Set(chosen.map(({ kind }) => kind))];
+  const namespaces = [...new Set(keys.map(({ namespace }) => namespace))];
+  const second = await evaluate(first, {
+    ...scheduleOnlyTickOptions(first),
+    kinds,
+    selection: { isIgnored: (schedule) => !ids.has(keyId(keyOf(schedule))) },
+    reads: { local: { types: kinds.flatMap(runTypes), namespaces } },
   });
+  const diagnostics = joinDiagnostics(first.diagnostics, second.diagnostics);
+  const evaluation = { ...second, diagnostics, failedReads: first.failedReads || second.failedReads };
+  return [evaluation, decidedEntries(second.tick.reconciliation)];
 }
 
 function adoptable(evaluation: Evaluation, { key, verdict }: ScheduleChanges): Entry {

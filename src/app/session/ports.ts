@@ -53,6 +53,8 @@ export interface StoreRequest {
 export interface ClusterRequest extends ClusterReadScope {
   /** List in the context's namespace if listing cluster-wide is forbidden. */
   readonly contextFallback?: boolean;
+  /** If there is a `fallback`, these types are listed only there. */
+  readonly localTypes?: readonly ResourceType[];
   readonly kubeconfig?: string | KubeConfigLike | undefined;
   readonly context?: string | undefined;
   readonly cluster?: string | undefined;

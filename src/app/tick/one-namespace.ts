@@ -1,10 +1,6 @@
-/** Makes the cost of a command with `-n` follow that namespace's CronJobs, Jobs and events, and not the cluster's. */
-
 import { namespaceOf } from '#app/session/load/select.ts';
 import type { Session } from '#app/session/load/session.ts';
 import { allObjects } from '#core/model/observed.ts';
-import { EVENT } from '#core/object/resource.ts';
-import { JOB } from '#kubernetes/api/resources.ts';
 import { type EvaluateOptions, type Evaluation, evaluate } from './tick.ts';
 
 /** The message for a missing schedule says what other namespaces have. */
@@ -15,15 +11,12 @@ function lacksSubject({ changeSet, tick, focus, names = [] }: Evaluation, namesp
   return wanted.some((name) => !local.some(({ object }) => object.metadata.name === name));
 }
 
-/** Has the result of `evaluate`. Other types stay cluster-wide, because their objects can refer to other namespaces. */
+/** Has the result of `evaluate`, but lists the schedules of all namespaces if the one that the call is about is missing. */
 export async function evaluateForNamespace(session: Session, options?: EvaluateOptions): Promise<Evaluation> {
   const namespace = namespaceOf(session.options);
-  if (session.ref.kind !== 'cluster' || namespace === undefined) return evaluate(session, options);
-
-  const schedules = session.kinds.filter(({ run }) => run === JOB).map(({ resource }) => resource);
-  // A plan must read the same runs as the tick that applies it.
-  const types = session.scope === 'tick' ? schedules : [...schedules, JOB, EVENT];
-  const reads = { ...session.reads, local: { types, namespace } };
-  const evaluation = await evaluate({ ...session, reads }, options);
-  return lacksSubject(evaluation, namespace) ? evaluate(session, options) : evaluation;
+  const evaluation = await evaluate(session, options);
+  if (session.ref.kind !== 'cluster' || namespace === undefined || !lacksSubject(evaluation, namespace))
+    return evaluation;
+  const clusterWide = session.kinds.map(({ resource }) => resource);
+  return evaluate(session, { ...options, reads: { ...session.reads, ...options?.reads, clusterWide } });
 }

@@ -44,6 +44,7 @@ import { unreadable } from '#source/files/file-diagnostics.ts';
 import { predictFollowUp } from './follow-up.ts';
 import { joinChangeSets, joinDiagnostics, joinPlans } from './join-plans.ts';
 import { evaluateForNamespace } from './one-namespace.ts';
+import { withQueueElsewhere } from './queue-elsewhere.ts';
 import { type EvaluateOptions, type Evaluation, noteEmptySelection, resultStatusOfReads } from './tick.ts';
 
 export type PlanOptions = CommonOptions &
@@ -100,7 +101,7 @@ export function evaluateOptionsOf({ origin }: Loaded, { full, shard }: PlanOptio
 
 async function planTick(session: Session, options: PlanOptions): Promise<PlanResult> {
   const request = evaluateOptionsOf(session, options);
-  const evaluation = await evaluateForNamespace(session, request);
+  const evaluation = await evaluateForNamespace(withQueueElsewhere(session), request);
   await assertPlanIsCurrent(evaluation, request, false);
   if (options.shard === undefined) noteEmptySelection(evaluation);
   const first = checkedPlan(evaluation);

@@ -5,7 +5,7 @@ import { countResponses, type Requests, type ServerClock } from '#core/model/req
 import { compareText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
-import type { LeaseLock, Store, WriteResult } from '#store/port.ts';
+import type { LeaseLock, ListOptions, Store, WriteResult } from '#store/port.ts';
 import { apiClient } from './http/client.ts';
 import type { Connection } from './http/connection.ts';
 import { createListCache } from './http/list-cache.ts';
@@ -26,6 +26,8 @@ import { mergePatch } from './write/patch-object.ts';
 export interface ClusterOptions {
   readonly connection: Connection;
   readonly reach?: NamespaceScope;
+  /** If `reach` has a fallback, these types are listed only there. */
+  readonly localTypes?: readonly ResourceType[] | undefined;
   /** List in the context's namespace if listing cluster-wide is forbidden. */
   readonly contextFallback?: boolean | undefined;
   /** The request timeout. Defaults to 10 s. */
@@ -165,8 +167,14 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
     statusSchemas: new Map(),
   };
   const common = { server: connection.server, lastResort };
+  const localTypes = new Set(options.localTypes?.map(typeId));
+  const reachOf = (type: ResourceType, { namespaces, isClusterWide }: ListOptions = {}): NamespaceScope => {
+    const isLocal =
+      localTypes.has(typeId(type)) && reach.fallback.length > 0 && !namespaces && !isClusterWide;
+    return isLocal ? { namespaces: reach.fallback, fallback: [] } : reach;
+  };
   const ask: Store['list'] = async (type, narrowing) => {
-    const listing = await listType(client, { ...common, type, reach, narrowing });
+    const listing = await listType(client, { ...common, type, reach: reachOf(type, narrowing), narrowing });
     if (listing.state !== 'unreadable' || listing.fault?.denied !== true) return listing;
     const isAbsent = await isTypeAbsent(session, type);
     return isAbsent ? { state: 'absent' } : listing;

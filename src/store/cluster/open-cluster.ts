@@ -7,7 +7,10 @@ import { type ClusterOptions, type ClusterStore, openClusterStore } from './open
 
 export type OpenClusterOptions = KubeconfigRequest &
   NamespaceScope &
-  Pick<ClusterOptions, 'timeoutMs' | 'retryBudgetMs' | 'dryRun' | 'onUnanswered' | 'contextFallback'>;
+  Pick<
+    ClusterOptions,
+    'timeoutMs' | 'retryBudgetMs' | 'dryRun' | 'onUnanswered' | 'contextFallback' | 'localTypes'
+  >;
 
 /** The default wait for credentials when there is no terminal. */
 const LOGIN_TIMEOUT_MS = 60_000;

@@ -8,7 +8,7 @@ import type { Referents } from '#core/model/referents.ts';
 import { shell } from '#core/text/shell-quote.ts';
 
 export interface BackupInventory {
-  /** The Backups of all readable namespaces, because an import can refer to another namespace's files. */
+  /** The Backups of the namespace, and those of others that share files with the ones to delete. */
   readonly backups: readonly RestorePoint[];
   /** The Backups, Plans, BackupJobs and RestoreJobs of the command's namespace. */
   readonly referents: Referents;
@@ -22,6 +22,11 @@ export function keepFilesAdvice({ key }: RestorePoint): string {
 /** A bucket parameter that ends in a slash doubles it. */
 function withSingleSlashes(uri = ''): string {
   return uri.replace(/\/+/g, '/');
+}
+
+/** Equal for Backups that share their files. */
+export function filesOf({ uri }: RestorePoint): string {
+  return withSingleSlashes(uri);
 }
 
 /** The rule of storage/delete.sh, by which a copied Backup cannot delete the original's files. */
@@ -57,8 +62,8 @@ export function whyNotDeletable(
     return `${uri} is not named after this Backup and its namespace; ${keepFilesAdvice(backup)}`;
   if (backup.imported)
     return `it is imported, so another cluster may need its files; if none does, run minutehand import backups --own, or remove its annotation ${IMPORTED_ANNOTATION}`;
-  const path = withSingleSlashes(uri);
-  const other = backups.find((one) => one.object !== object && withSingleSlashes(one.uri) === path);
+  const files = filesOf(backup);
+  const other = backups.find((one) => one.object !== object && filesOf(one) === files);
   if (other)
     return `Backup ${other.key.namespace}/${other.key.name} shares its files; ${keepFilesAdvice(other)}`;
   return whyInUse(backup, referents);

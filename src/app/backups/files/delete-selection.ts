@@ -1,12 +1,11 @@
 /** Finds the Backups that the arguments of `delete` name. */
 
-import { inNamespacesOf, listTypes, objectsIn } from '#app/session/load/list.ts';
+import { inNamespacesOf, listTypes } from '#app/session/load/list.ts';
 import type { Session } from '#app/session/load/session.ts';
 import { invalidOptions, MinutehandError, notice, rejected } from '#app/session/result.ts';
 import { kindAndName, matchesType } from '#app/tick/select/object-ref.ts';
 import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/api/resources.ts';
 import { compareRestorePoints, type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
-import { typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { listed } from '#core/text/plural.ts';
 import type { BackupInventory } from './delete-rules.ts';
@@ -28,24 +27,22 @@ export function parseSelection(subjects: DeleteSubjects): DeleteSelection {
   return { names };
 }
 
-/** @param earlier supplies the Backups of the other namespaces, which can be many */
+/** @param elsewhere the Backups of other namespaces that may share files */
 export async function readInventory(
   session: Session,
   namespace: string,
-  earlier?: BackupInventory,
-): Promise<BackupInventory & { readonly isClusterWide: boolean }> {
+  elsewhere: readonly RestorePoint[] = [],
+): Promise<BackupInventory> {
   const own = inNamespacesOf([{ namespace }]);
-  const listing = await session.store.list(BACKUP, earlier ? own : { records: 'none' });
-  const others = await listTypes(session, [PLAN, BACKUP_JOB, RESTORE_JOB], () => own);
-  const referents = referentsOf(new Map([...others, [typeId(BACKUP), listing]]));
+  const observed = await listTypes(session, [BACKUP, PLAN, BACKUP_JOB, RESTORE_JOB], () => own);
+  const referents = referentsOf(observed);
   for (const type of [BACKUP, PLAN]) {
     const read = referents.inNamespace(type, namespace);
     if (read.state !== 'read')
       throw new MinutehandError('Unavailable', `${type.plural} could not be read: ${read.reason}`);
   }
-  const isClusterWide = listing.state === 'read' && listing.scope === undefined;
-  const elsewhere = earlier?.backups.filter(({ key }) => key.namespace !== namespace) ?? [];
-  return { backups: [...objectsIn(listing).map(restorePointOf), ...elsewhere], referents, isClusterWide };
+  const backups = referents.known(BACKUP, namespace).map(restorePointOf);
+  return { backups: [...backups, ...elsewhere], referents };
 }
 
 export function assertPlanIsGone(

@@ -21,6 +21,7 @@ import {
 import { eraseBackup, markBackup, ownFiles, WRITE_ATTEMPTS } from './erase.ts';
 import { lastGoodBackups } from './last-good.ts';
 import { artifactLocator, causeOf, type LocateArtifact, type LocatedArtifact } from './locate.ts';
+import { findImportedCopies, findSharers } from './shared-files.ts';
 
 export type DeleteOptions = WriteOptions &
   Optional<{
@@ -135,11 +136,13 @@ function assertOneStorage(backups: readonly RestorePoint[]): void {
 
 async function preview(task: Task, { source }: DeleteOptions): Promise<readonly Deletion[]> {
   const { session, selection, namespace } = task;
-  const inventory = await readInventory(session, namespace);
-  assertPlanIsGone(selection, namespace, inventory);
-  const backups = selectForDeletion(session, selection, namespace, inventory);
+  const own = await readInventory(session, namespace);
+  assertPlanIsGone(selection, namespace, own);
+  const backups = selectForDeletion(session, selection, namespace, own);
   if (source !== undefined) assertOneStorage(backups);
-  if (!inventory.isClusterWide)
+  const copies = await findImportedCopies(session, backups);
+  const inventory = { ...own, backups: [...own.backups, ...copies.backups] };
+  if (!copies.isClusterWide)
     session.notices.push(
       notice('not all namespaces were read, so a Backup that another one has imported may share these files'),
     );
@@ -154,11 +157,11 @@ async function deleteOne(
   task: Task,
   { backup: shown, row }: Deletion,
   all: readonly Deletion[],
-  earlier: BackupInventory,
+  elsewhere: readonly RestorePoint[],
 ): Promise<void> {
   const { session, selection, namespace } = task;
   for (let attempt = 1; ; attempt += 1) {
-    const inventory = await readInventory(session, namespace, earlier);
+    const inventory = await readInventory(session, namespace, elsewhere);
     assertPlanIsGone(selection, namespace, inventory);
     const backup = inventory.backups.find(({ key }) => key.namespace === namespace && key.name === row.name);
     if (backup === undefined)
@@ -179,8 +182,12 @@ async function deleteOne(
 }
 
 async function deleteAll(task: Task, deletions: readonly Deletion[]): Promise<readonly DeletionRow[]> {
-  const { session, namespace } = task;
-  const inventory = await readInventory(session, namespace);
+  const { session } = task;
+  // A copy that was written manually can have any name, and removed files cannot be brought back.
+  const sharers = await findSharers(
+    session,
+    deletions.map(({ backup }) => backup),
+  );
   const rows: DeletionRow[] = [];
   for (const deletion of deletions) {
     const { row } = deletion;
@@ -189,7 +196,7 @@ async function deleteAll(task: Task, deletions: readonly Deletion[]): Promise<re
       continue;
     }
     try {
-      await deleteOne(task, deletion, deletions, inventory);
+      await deleteOne(task, deletion, deletions, sharers.backups);
       rows.push({ ...row, state: 'deleted' });
     } catch (error) {
       rows.push(ended(session, row, 'failed', error));

@@ -7,6 +7,7 @@ import type { Ports } from '#app/session/ports.ts';
 import { invalidOptions, notice, type UseCaseResult } from '#app/session/result.ts';
 import { VERSION } from '#app/session/version.ts';
 import { predictFollowUp } from '#app/tick/follow-up.ts';
+import { withQueueElsewhere } from '#app/tick/queue-elsewhere.ts';
 import { decideTick, evaluate, resultStatusOfReads, wholeChangeSet } from '#app/tick/tick.ts';
 import { literalPasswords } from '#backups/database/workload-login.ts';
 import type { Capture } from '#core/capture/capture.ts';
@@ -85,7 +86,7 @@ export async function capture(
         'nothing to capture: the configuration excludes the namespace; pass `config` to go beyond it',
       );
     const options = session.hasConfig ? session.options : narrowingOptions(session.options, config);
-    const recorder = recordingStore(session.store);
+    const recorder = recordingStore(withQueueElsewhere(session).store);
     const evaluation = await evaluate({ ...session, store: recorder.store });
     // A plan from the capture needs the reads of the follow-up too.
     await predictFollowUp(evaluation, 'whole');

@@ -1,10 +1,8 @@
 /** Narrows a capture to the selected namespaces, and to what their objects refer to. */
 
 import { strategyRefOf } from '#backups/api/backup-status.ts';
-import { restoreTestMark } from '#backups/api/queue-mark.ts';
-import { BACKUP, BACKUP_CLASS, BACKUP_JOB, JOB_BACKUP_STRATEGY } from '#backups/api/resources.ts';
-import { isOpenOrder } from '#backups/restore/open-restores.ts';
-import { verificationOf } from '#backups/restore-test/verification.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY } from '#backups/api/resources.ts';
+import { isInQueue } from '#backups/restore-test/in-queue.ts';
 import { oldestStrategy } from '#backups/storage/writers.ts';
 import type { Capture, CapturedList } from '#core/capture/capture.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
@@ -56,12 +54,6 @@ function referredKeys(
   const oldest = oldestStrategy(all.filter((one) => hasType(one, JOB_BACKUP_STRATEGY)));
   const hasStrategy = [...keys.values()].some(({ kind }) => kind === JOB_BACKUP_STRATEGY.kind);
   return [...keys.values(), ...(oldest && hasStrategy ? [keyOf(oldest)] : [])];
-}
-
-function isInQueue(object: KubeObject): boolean {
-  if (hasType(object, BACKUP_JOB)) return isOpenOrder(object);
-  if (!hasType(object, BACKUP)) return false;
-  return (verificationOf(object).verifyingSince ?? restoreTestMark(object).wait) !== undefined;
 }
 
 /** The unfinished backups and restore tests, with their Jobs. */

@@ -46,6 +46,7 @@ import { WORKLOAD_TYPES } from '#review/coverage/inventory.ts';
 import { whyUnread } from '#review/coverage/links.ts';
 import { type GapMeter, longestGapFinder } from '#review/coverage/longest-gap.ts';
 import { unevaluatedIn } from '#review/repository/unrendered/unevaluated.ts';
+import { namespacesToAssess, selectPossibleBackups, widenToNamedJobs } from './one-namespace.ts';
 
 export interface CoverageResult extends UseCaseResult<CoverageDocument>, CoverageReport {}
 
@@ -115,21 +116,27 @@ async function declaredProblems(session: Session, tick: Tick, rendered?: Rendere
   return mergeProblems(ofRuns, references.podProblems());
 }
 
-async function assessSession(session: Session, rendered?: Rendered): Promise<CoverageResult> {
+async function assessSession(
+  session: Session,
+  rendered?: Rendered,
+  namespaces = namespacesToAssess(session),
+): Promise<CoverageResult> {
   const { ports, store, now, forecastKinds: forecasts, selection } = session;
   const isLive = session.origin === 'cluster';
   const kinds = [...ports.kinds, ...forecasts];
-  // Read all schedules: -n and -l select volumes and databases, whose backups may have other labels or namespaces.
+  // -n and -l select volumes and databases, whose backups may have other labels or namespaces.
   const evaluation = await evaluate(session, {
     ...scheduleOnlyTickOptions(session),
     reading: 'health',
     forecasts,
-    selection: {},
+    selection: namespaces ? selectPossibleBackups(kinds, namespaces) : {},
   });
   const { tick, changeSet } = evaluation;
   const listed = rendered
     ? []
     : await listCoverageObjects(store, kinds, new Map(), [CRON_JOB, ...(isLive ? [] : WORKLOAD_TYPES)]);
+  const wider = namespaces && widenToNamedJobs(session, kinds, new Map(listed), namespaces);
+  if (wider) return assessSession(session, rendered, wider);
   const runs = isLive ? await listRuns(store, kinds, new Map(listed)) : new Map();
   const health = isLive ? await backupHealth(evaluation) : undefined;
   const observed = new Map([

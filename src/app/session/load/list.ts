@@ -17,8 +17,10 @@ export interface PassOptions {
   readonly withEdits?: readonly ResourceType[];
   /** Lists of this type may omit the objects that have this label. */
   readonly unwanted?: { readonly type: ResourceType; readonly label: string };
-  /** These types are listed only in this namespace, unless a list names its own. */
-  readonly local?: { readonly types: readonly ResourceType[]; readonly namespace: string };
+  /** These types are listed only in these namespaces, unless a list names its own. */
+  readonly local?: { readonly types: readonly ResourceType[]; readonly namespaces: readonly string[] };
+  /** These types are listed in all namespaces, even with the option `namespace`. */
+  readonly clusterWide?: readonly ResourceType[];
   /** A sweep lists `types` only in `namespaces`, and does not try a short list of what is known to be large. */
   readonly sweep?: {
     readonly types: readonly ResourceType[];
@@ -41,13 +43,14 @@ export async function listType(
   type: ResourceType,
   narrowing: ListOptions = {},
 ): Promise<Listing> {
-  const { isCancelled, known, withEdits, unwanted, local, sweep } = reads;
+  const { isCancelled, known, withEdits, unwanted, local, clusterWide, sweep } = reads;
   const isType = (one: ResourceType): boolean => typeId(one) === typeId(type);
   if (sweep && narrowing.atMost) return TOO_LARGE;
   return (
     known?.get(typeId(type)) ??
     store.list(type, {
-      ...(local?.types.some(isType) && { namespaces: [local.namespace] }),
+      ...(local?.types.some(isType) && { namespaces: local.namespaces }),
+      ...(clusterWide?.some(isType) && { isClusterWide: true }),
       ...(sweep?.namespaces && sweep.types.some(isType) && { namespaces: sweep.namespaces }),
       ...narrowing,
       ...(withEdits?.some(isType) && { records: 'edits' }),

@@ -11,9 +11,11 @@ import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
+import { EVENT, type ResourceType } from '#core/object/resource.ts';
 import { textAt } from '#core/object/value-at.ts';
-import type { KindsAndDrivers } from '#core/read-plan/reading.ts';
+import { type KindsAndDrivers, runTypes } from '#core/read-plan/reading.ts';
 import { listed, plural } from '#core/text/plural.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 
 /** Filters for schedules. An undefined filter matches everything. */
 export interface Selection {
@@ -67,9 +69,18 @@ export function coversNamespace({ namespaces }: Pick<Selection, 'namespaces'>, n
   return namespaces === undefined || namespaces.includes(name);
 }
 
+/** The types that are numerous, and whose objects in other namespaces a schedule cannot refer to. */
+export function localTypes({ kinds, drivers }: KindsAndDrivers): readonly ResourceType[] {
+  return [
+    ...kinds.flatMap((kind) => [...runTypes(kind), ...(kind.run === JOB ? [kind.resource] : [])]),
+    ...drivers.flatMap(({ orders }) => orders),
+    EVENT,
+  ];
+}
+
 /**
- * The `namespace` option alone limits writes but not reads, because a schedule can refer to other namespaces.
- * Reads fall back to that namespace if RBAC forbids cluster-wide lists.
+ * The `namespace` option alone limits only the lists of `localTypes`, because a schedule can refer to other namespaces.
+ * The other lists fall back to that namespace if RBAC forbids cluster-wide lists.
  */
 export function namespacesToRead(
   { namespace, allNamespaces }: CommonOptions,

@@ -29,7 +29,14 @@ import type { Reader } from './list.ts';
 import type { ManifestSource } from './manifest-source.ts';
 import type { OpenedCapture } from './read-capture.ts';
 import { chooseInstallation } from './releases.ts';
-import { namespaceOf, namespacesToRead, narrowedSelection, narrowingOptions, selectionOf } from './select.ts';
+import {
+  localTypes,
+  namespaceOf,
+  namespacesToRead,
+  narrowedSelection,
+  narrowingOptions,
+  selectionOf,
+} from './select.ts';
 
 /** Manifests, plus a state directory for status, runs and events. Writing requires `state`. */
 export interface DirectoryStoreRef {
@@ -147,6 +154,7 @@ export async function connectCluster(
   const opened = await ports.openCluster({
     ...cluster,
     ...namespacesToRead(options, config),
+    localTypes: localTypes(ports),
     contextFallback,
     timeoutMs: config.requestTimeoutMs,
     retryBudgetMs: config.retryBudgetMs,
