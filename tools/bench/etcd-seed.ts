@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { FIELD_MANAGER } from '#core/kind/writer.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
@@ -20,18 +21,28 @@ function etcdKey({ group, plural }: ResourceType, { metadata }: KubeObject): str
 }
 
 function fieldsOf(value: unknown): JsonObject {
+  // The server tracks the items of a list by their names, if they have any.
+  if (Array.isArray(value))
+    return Object.fromEntries(
+      value.flatMap((one) =>
+        isObject(one) && one['name'] && !one['kind']
+          ? [[`k:${JSON.stringify({ name: one['name'] })}`, { '.': {}, ...fieldsOf(one) }]]
+          : [],
+      ),
+    );
   return isObject(value)
     ? Object.fromEntries(Object.entries(value).map(([key, one]) => [`f:${key}`, fieldsOf(one)]))
     : {};
 }
 
 /** Adds the fields that the API server would have set. */
-function stored(type: ResourceType, object: KubeObject): string {
+function stored(type: ResourceType, object: KubeObject, manager: string): string {
   const { metadata, spec, status } = object;
   const { labels, annotations, creationTimestamp: time } = metadata;
-  const entry = { manager: 'minutehand', apiVersion: apiVersionOf(type), time, fieldsType: 'FieldsV1' };
+  const entry = { manager, apiVersion: apiVersionOf(type), time, fieldsType: 'FieldsV1' };
+  const operation = manager === FIELD_MANAGER ? 'Apply' : 'Update';
   const managedFields = [
-    { ...entry, operation: 'Apply', subresource: 'status', fieldsV1: fieldsOf({ status }) },
+    { ...entry, operation, subresource: 'status', fieldsV1: fieldsOf({ status }) },
     { ...entry, operation: 'Update', fieldsV1: fieldsOf({ metadata: { labels, annotations }, spec }) },
   ];
   return base64(
@@ -57,10 +68,11 @@ export async function seed(
   server: ApiServer,
   type: ResourceType,
   objects: readonly KubeObject[],
+  manager = FIELD_MANAGER,
 ): Promise<void> {
   await transact(
     server,
-    objects.map((one) => ({ requestPut: { key: etcdKey(type, one), value: stored(type, one) } })),
+    objects.map((one) => ({ requestPut: { key: etcdKey(type, one), value: stored(type, one, manager) } })),
   );
   const { namespace = '', name = '' } = objects.at(-1)?.metadata ?? {};
   const path = `${resourcePath(type, { namespace, name })}?resourceVersion=0`;

@@ -15,7 +15,7 @@ import { seed } from './etcd-seed.ts';
 
 const HOUR = 3600;
 const DAY = 86_400;
-export const PER_NAMESPACE = 100;
+const PER_NAMESPACE = 100;
 const LAST_SLOT = Date.parse('2026-06-10T03:00:00Z') / 1000;
 /** The last slot of the hourly policies. */
 const LAST_HOUR = LAST_SLOT + HOUR;

@@ -6,15 +6,14 @@ import { actionSection } from './action.section.ts';
 import { backupsSection } from './backups.section.ts';
 import { calendarSections } from './calendars.section.ts';
 import { cleanupSection } from './cleanup.section.ts';
+import { COMMAND_ROWS, COMMAND_SIZES, COMMAND_STORES, commandsSection } from './commands/commands.section.ts';
 import { cronJobsSection } from './cron-jobs.section.ts';
-import { diffSection } from './diff.section.ts';
 import { healthSection } from './health.section.ts';
 import { historySections } from './history.section.ts';
 import { inClusterSection } from './in-cluster.section.ts';
 import { jobsSection } from './jobs.section.ts';
 import { mariadbSection } from './mariadb.section.ts';
 import { NETWORK_ROWS, networkSection } from './network.section.ts';
-import { oneNamespaceSection } from './one-namespace.section.ts';
 import { postgresSection } from './postgres.section.ts';
 import { postgresPodsSection } from './postgres-pods.section.ts';
 import { postgresRestoreSection } from './postgres-restore.section.ts';
@@ -35,9 +34,10 @@ import { waitsSection } from './waits.section.ts';
 /*
  * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [--rows A,B] [--baseline BUNDLE] [SECTION...]
  * One table of medians; without names every section runs.
- * --size scales cron-jobs, one-namespace, the sections of databases, health and the history sections. --rounds applies to action, calendars, validate and the last four, and --namespaces
+ * --size scales cron-jobs, the default tick of commands, the sections of databases, health and the history sections. --rounds applies to action, calendars, validate and the last four, and --namespaces
  * to the history sections. All three apply to backups, --rounds to the repository sections, and --size to repository-helm.
  * --rows selects rows of network, and --rounds is the number of its idle ticks and status runs.
+ * In commands, --rows selects commands by their first word, and --sizes A,B and --stores A,B select the inputs.
  * --baseline also measures another build. docs/development/benchmarks.md says in which sections.
  */
 
@@ -48,6 +48,8 @@ const { values, positionals } = parseArgs({
     rounds: { type: 'string', default: '3' },
     namespaces: { type: 'string' },
     rows: { type: 'string' },
+    sizes: { type: 'string' },
+    stores: { type: 'string' },
     baseline: { type: 'string' },
   },
   allowPositionals: true,
@@ -59,11 +61,16 @@ if (![size, rounds, namespaces ?? 1].every((value) => value > 0)) {
   console.error('--size, --rounds and --namespaces must be positive numbers');
   process.exit(64);
 }
-const networkRows = values.rows?.split(',') ?? Object.keys(NETWORK_ROWS);
-if (!networkRows.every((row) => Object.hasOwn(NETWORK_ROWS, row))) {
-  console.error(`--rows must name some of these: ${Object.keys(NETWORK_ROWS).join(',')}`);
+
+/** The names that a flag selects, in their usual order. Default: all. */
+function chosen(flag: 'rows' | 'sizes' | 'stores', known: readonly string[]): readonly string[] {
+  const names = values[flag]?.split(',') ?? known;
+  if (names.every((name) => known.includes(name))) return known.filter((name) => names.includes(name));
+  console.error(`--${flag} must name some of these: ${known.join(',')}`);
   process.exit(64);
 }
+
+const selectedRows = chosen('rows', [...new Set([...Object.keys(NETWORK_ROWS), ...COMMAND_ROWS])]);
 
 const SECTIONS: readonly Section[] = [
   slotSection,
@@ -74,14 +81,20 @@ const SECTIONS: readonly Section[] = [
   backupsSection({ size, rounds, namespaces, baseline }),
   cleanupSection({ size, rounds, namespaces }),
   ...calendarSections(rounds),
-  oneNamespaceSection(Math.ceil(10_000 * size), rounds),
+  commandsSection({
+    rows: selectedRows,
+    sizes: chosen('sizes', COMMAND_SIZES),
+    stores: chosen('stores', COMMAND_STORES),
+    watched: Math.ceil(10_000 * size),
+    rounds,
+    baseline,
+  }),
   jobsSection,
   waitsSection,
   startUpSection(baseline),
   inClusterSection(baseline),
   storedProgramSection(baseline),
-  networkSection({ rows: networkRows, rounds, baseline }),
-  diffSection(baseline),
+  networkSection({ rows: selectedRows, rounds, baseline }),
   validateSection(rounds, baseline),
   actionSection(rounds),
   repositorySection('repository', KUSTOMIZE_APPS, 200, rounds, baseline),
@@ -122,7 +135,10 @@ const machine = {
   cpu: cpus()[0]?.model ?? 'unknown',
   cores: cpus().length,
 };
-console.log(table(rows));
+const unprinted = rows.filter(
+  (row) => !SECTIONS.some(({ name, printsTables }) => printsTables && name === row.section),
+);
+if (unprinted.length > 0) console.log(table(unprinted));
 console.log(`\nNode ${machine.node}, zone data ${machine.zoneData}, ${machine.cores} x ${machine.cpu}`);
 if (values.json !== undefined) {
   writeFileSync(values.json, `${JSON.stringify({ formatVersion: 1, machine, figures: rows }, null, 2)}\n`);

@@ -21,6 +21,8 @@ export interface Section {
   readonly name: string;
   /** Whether `--baseline` runs the whole section again. The others alternate the builds themselves, or use no bundle. */
   readonly repeatsWithBaseline?: true;
+  /** The section prints its own tables, so its measurements are only in the JSON output. */
+  readonly printsTables?: true;
   /** @param say prints a note, such as why a measurement is skipped */
   readonly run: (say: (line: string) => void, bundle: string) => Promise<readonly Measurement[]>;
 }

@@ -56,7 +56,7 @@ export async function finishJobs(server: ApiServer, at: Instant, succeeds = true
 }
 
 /** Returns the object as an earlier slot would have left it. */
-function earlierCopy(object: KubeObject, slot: Instant, hours: number): KubeObject {
+export function earlierCopy(object: KubeObject, slot: Instant, hours: number): KubeObject {
   const { resourceVersion: _version, ...metadata } = object.metadata;
   const seconds = hours * HOUR;
   const text = JSON.stringify({ ...object, metadata: { ...metadata, uid: crypto.randomUUID() } })

@@ -63,6 +63,7 @@ interface Plans {
   readonly perNamespace: number;
   readonly cron: string;
   readonly isTested?: boolean;
+  readonly annotations?: Readonly<Record<string, string>>;
 }
 
 async function addDatabase(server: ApiServer, namespace: string, name: string): Promise<void> {
@@ -80,7 +81,7 @@ async function addDatabase(server: ApiServer, namespace: string, name: string): 
 
 /** Creates the namespaces, and in each the Plans with all that their backups need. */
 export async function addPlans({ server }: Installation, plans: Plans): Promise<void> {
-  const annotations = plans.isTested ? { 'minutehand.dev/verify': 'each' } : {};
+  const annotations = { ...plans.annotations, ...(plans.isTested && { 'minutehand.dev/verify': 'each' }) };
   await mapLimited(plans.namespaces, SETUP_CONCURRENCY, async (namespace) => {
     const core = `/api/v1/namespaces/${namespace}`;
     await createNamespace(server, namespace);

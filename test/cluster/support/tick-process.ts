@@ -69,7 +69,7 @@ export async function endOf(child: ChildProcess, start: number): Promise<TickEnd
 }
 
 /** The flag of the image and the chart, and the heap that Node chooses under the chart's memory limit of 512 MiB. */
-const TICK_HEAP = ['--max-semi-space-size=4', '--max-old-space-size=256'];
+export const TICK_HEAP = ['--max-semi-space-size=4', '--max-old-space-size=256'];
 
 /** Starts one tick as a child process. */
 export function startTick(
