@@ -21,7 +21,9 @@ async function listQueue({ store, drivers }: Session, type: ResourceType): Promi
   const without = completedFilter(type, { kinds: [], drivers });
   if (without) return list({ without });
   const all = await list(SMALL);
-  return isTooLarge(all) ? list({ anyOf: { label: ACTIVE_LABEL, values: ['true'] } }) : all;
+  if (!isTooLarge(all)) return all;
+  const active = await list({ anyOf: { label: ACTIVE_LABEL, values: ['true'] } });
+  return active.state === 'read' ? { ...active, isNearLimit: true } : active;
 }
 
 /** With a namespace and a limit on running backups, adds the queue's other members to the lists of BackupJobs and Backups. */
@@ -39,7 +41,9 @@ export function withQueueElsewhere<S extends Session>(session: S): S {
     // A queue that cannot be counted must not look empty.
     if (queue.state === 'unreadable') return queue;
     const others = objectsIfRead(filterListing(queue, isElsewhere));
-    return { ...own, objects: [...own.objects, ...others].sort(compareSources) };
+    // The ticks of the other namespaces then find this one's restore tests only by their label.
+    const needsLabels = queue.state === 'read' && queue.isNearLimit;
+    return { ...own, ...(needsLabels && { isNearLimit: true }), objects: [...own.objects, ...others].sort(compareSources) };
   };
   return { ...session, store: { ...store, list } };
 }

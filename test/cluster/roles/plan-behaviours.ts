@@ -28,9 +28,7 @@ const CREATE = [permissionTo('create', BACKUP_JOB), permissionTo('update', PLAN,
 const STATUS = permissionTo('patch', PLAN, 'status');
 const TELL = permissionTo('create', EVENT);
 /** The lists that the Job driver needs even when it only observes. */
-const ORDERS = [BACKUP_CLASS, BACKUP, RESTORE_JOB, JOB_BACKUP_STRATEGY].map((type) =>
-  permissionTo('list', type),
-);
+const ORDERS = [BACKUP, RESTORE_JOB].map((type) => permissionTo('list', type));
 
 function plan({ namespace }: TestNamespace, annotations = {}): readonly [typeof PLAN, CreateBody] {
   const metadata = { name: 'sessions', namespace, annotations };
@@ -57,6 +55,15 @@ export const PLAN_BEHAVIOURS: readonly Behaviour[] = [
     does: 'creates the BackupJob of a Plan',
     needs: [...CREATE, STATUS, TELL, permissionTo('list', PLAN), permissionTo('list', BACKUP_JOB), ...ORDERS],
     plant: (place) => createAll(place, [plan(place)]),
+    wants: { runs: MADE, settled: SETTLED, told: ['BackupJobCreated sessions'] },
+  },
+  {
+    does: 'observes an unfinished BackupJob',
+    needs: [permissionTo('list', BACKUP_CLASS), permissionTo('list', JOB_BACKUP_STRATEGY)],
+    plant: async (place) => {
+      await createAll(place, [plan(place)]);
+      await tickBefore(place, NOW);
+    },
     wants: { runs: MADE, settled: SETTLED, told: ['BackupJobCreated sessions'] },
   },
   {
