@@ -43,7 +43,11 @@ export function withQueueElsewhere<S extends Session>(session: S): S {
     const others = objectsIfRead(filterListing(queue, isElsewhere));
     // The ticks of the other namespaces then find this one's restore tests only by their label.
     const needsLabels = queue.state === 'read' && queue.isNearLimit;
-    return { ...own, ...(needsLabels && { isNearLimit: true }), objects: [...own.objects, ...others].sort(compareSources) };
+    return {
+      ...own,
+      ...(needsLabels && { isNearLimit: true }),
+      objects: [...own.objects, ...others].sort(compareSources),
+    };
   };
   return { ...session, store: { ...store, list } };
 }

@@ -72,7 +72,9 @@ async function timeRow(
     }
     const rounds = run.rounds * (isShort ? SHORT_SAMPLES : 1);
     const turns = await takeTurns(builds, rounds, ({ bundle }) => sample(bundle, row.line));
-    run.say(`${size}: ${titleOf(row.line)}: ${turns.map(([, samples]) => costText({ samples })).join(' against ')}`);
+    run.say(
+      `${size}: ${titleOf(row.line)}: ${turns.map(([, samples]) => costText({ samples })).join(' against ')}`,
+    );
     return turns.map(([build, samples]) => ({ ...where, isBaseline: build.suffix !== '', samples }));
   } catch (error) {
     run.say(`${row.line} has failed at the size ${size}: ${error}`);
