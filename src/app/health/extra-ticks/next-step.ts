@@ -100,7 +100,9 @@ function decider({ ports, store }: Session, config: Config, shard: Shard | undef
         now: instant(ports.clock() / 1000),
         reading: 'needed',
         postponedSweeps: new Set(),
-        reads: namespace ? { local: { types: typesOf(kinds, drivers), namespace } } : undefined,
+        reads: namespace
+          ? { local: { types: typesOf(kinds, drivers), namespaces: [namespace] } }
+          : { clusterWide: drivers.flatMap(({ orders }) => orders) },
         ...ordersOnly({ kinds, drivers }),
       }).then(({ reconciliation }) => reconciliation.changeSet.works);
     decisions.set(id, decision);
