@@ -43,7 +43,6 @@ async function setUp(server: ApiServer, services: Services) {
 }
 
 async function time(bundle: string, lines: readonly string[], flags: readonly string[]): Promise<number> {
-  await sleep((START_SECOND * 1000 - (Date.now() % 60_000) + 60_000) % 60_000);
   const start = performance.now();
   for (const line of lines)
     await execa(process.execPath, [bundle, ...line.split(' '), '-n', 'shop', '--wait', '10m', ...flags]);
@@ -62,6 +61,7 @@ async function measure(server: ApiServer, services: Services, bundle: string): P
   try {
     for (const [scenario, lines] of Object.entries(SCENARIOS)) {
       for (const [subject, flags] of Object.entries(SUBJECTS)) {
+        await sleep((START_SECOND * 1000 - (Date.now() % 60_000) + 60_000) % 60_000);
         const before = node.ticks.length;
         const took = await time(bundle, lines, ['--kubeconfig', server.kubeconfig, ...flags]);
         const extra = node.ticks.slice(before).filter(({ pod }) => pod.metadata.name.includes('-extra-'));

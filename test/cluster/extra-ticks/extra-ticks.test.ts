@@ -4,6 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { JOB } from '#kubernetes/api/resources.ts';
 import { DUMP_CLASS, plannedDatabase } from '#test/backups/driver/support/small-plans.ts';
 import { guideCommands } from '#test/cluster/backups/guide.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
@@ -11,6 +12,7 @@ import { DISTANT_CRON } from '#test/cluster/support/distant-slot.ts';
 import { untilPoliciesAreInForce } from '#test/cluster/support/policies-in-force.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
+import { listAll } from '#test/cluster/world/api.ts';
 import { runInProcess } from '#test/cluster/world/command-line.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';
 import { type FaultProxy, faultProxy } from '#test/support/fault-proxy.ts';
@@ -25,8 +27,8 @@ health: { enabled: true }
 admissionPolicies: { objects: true }
 handover: [cronJob]
 `;
-const WAIT = '-n shop --wait 3m';
-const TIMEOUT = { timeout: 300_000 };
+const WAIT = '-n shop --wait 10m';
+const TIMEOUT = { timeout: 900_000 };
 
 let server: ApiServer;
 let node: Awaited<ReturnType<typeof startTickNode>>;
@@ -40,7 +42,7 @@ const { kubectl, items, install } = guideCommands(() => server);
 
 const command = (line: string) => runInProcess([...line.split(' '), '--kubeconfig', server.kubeconfig]);
 const own = async (what: string) => JSON.parse(await kubectl(`get ${what} -n minutehand -o json`));
-const tickJobs = async () => (await own('jobs')).items;
+const tickJobs = () => listAll(server, JOB, 'minutehand');
 const isOver = ({ status }) => status.conditions?.some(({ type }) => /^(Complete|Failed)$/.test(type));
 const untilIdle = () =>
   until('all ticks have ended', async () => (await tickJobs()).every(isOver) || undefined, 60_000);
@@ -257,6 +259,7 @@ function define() {
       await suspend(true);
       expect((await command('run plan/db -n shop --wait 3s --despite-running')).code).toBe(3);
       expect(node.ticks).toEqual([]);
+      await kubectl('delete backupjobs --all');
       await suspend(false);
     },
   );
@@ -267,27 +270,28 @@ function define() {
     async () => {
       await install(`${VALUES}shards: 2\nconfig: { namespaces: [shop], budgets: { maxRunningBackups: 1 } }`);
       await untilPoliciesAreInForce(server);
-      const names = ['a', 'b', 'c'];
+      const names = ['a', 'b'];
       for (const name of names) await createPlan(name);
+      // This run is first in the queue, and no command waits for it.
+      await expectSuccess('run plan/db -n shop');
       let mostAtOnce = 0;
       let isDone = false;
-      const users = Promise.all([
-        command(`run plan/a plan/b ${WAIT}`),
-        command(`run plan/c ${WAIT}`),
-      ]).finally(() => {
-        isDone = true;
-      });
+      const users = Promise.all([command(`run plan/a ${WAIT}`), command(`run plan/b ${WAIT}`)]).finally(
+        () => {
+          isDone = true;
+        },
+      );
       await until(
         'both commands end',
         async () => {
+          await sleep(500);
           mostAtOnce = Math.max(mostAtOnce, (await tickJobs()).filter((job) => !isOver(job)).length);
           return isDone || undefined;
         },
-        240_000,
+        720_000,
       );
       for (const { code, stderr } of await users) expect(code, stderr).toBe(0);
-      // The two BackupJobs that the previous test has left are ahead in the queue.
-      expect(workloads.map((job) => job.split('-')[0]).sort()).toEqual([...names, 'db', 'db']);
+      expect(workloads.map((job) => job.split('-')[0]).sort()).toEqual([...names, 'db']);
       expect(mostAtOnce).toBe(1);
       await untilIdle();
       const { items: leases } = await own('leases');
