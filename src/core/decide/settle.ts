@@ -102,7 +102,15 @@ function finalVerdict(decision: Decision, { code, reason, detail }: Settled): Ve
 /** Computes the status write and events for these outcomes, if anything changed. */
 export function settle(entry: Entry, outcomes: Outcomes, now: Instant, emitsEvents = true): Settlement {
   const { kind, schedule, decision, runs, proved, removed } = entry;
-  const input = { now, decision, outcomes, runs, removed, ...(proved !== undefined && { proved }) };
+  const input = {
+    now,
+    decision,
+    outcomes,
+    runs,
+    removed,
+    emitsEvents,
+    ...(proved !== undefined && { proved }),
+  };
   const settled = warnIfStuck(schedule.settle(input), schedule.object, input);
   return {
     verdict: finalVerdict(decision, settled),

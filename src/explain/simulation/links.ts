@@ -7,7 +7,7 @@ import type { Referents } from '#core/model/referents.ts';
 import { groupIdOf } from '#core/object/group.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import { isFinished } from '#core/run/phase.ts';
-import { type SimulationInput, watchKey } from './state.ts';
+import type { SimulationInput } from './state.ts';
 
 export interface LinkedSchedule {
   readonly id: string;
@@ -47,7 +47,7 @@ export function linksOf(entry: Entry, input: SimulationInput, referents: Referen
     id: keyId(keyOf(schedule.object)),
     entry,
     runsPerSlot: planned.length,
-    shared: [...limits, ...runKeys.map((key) => watchKey(typeId(kind.run), key)), ...names],
+    shared: [...limits, ...runKeys.map((key) => `key ${typeId(kind.run)} ${key}`), ...names],
     predecessorId: predecessor?.member && keyId(keyOf(predecessor.member.object)),
     mayWaitForOthers: limits.length + otherKeys.length > 0 || predecessor !== undefined,
     hasManagedJobs: [...existing, ...built].some((run) => played?.play.isPlayed(run) === true),

@@ -7,6 +7,7 @@ import { typeId } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { ResourceType } from '#core/object/resource.ts';
@@ -23,7 +24,7 @@ import { newOrderSimulator } from './orders/orders.ts';
 import { finishDueRuns, recordRemainingWaits, scheduleInitialRunEnds, startQueued } from './runs.ts';
 import { scopeOf } from './scope.ts';
 import { newSlotRecorder, type SlotOutcomeSummary } from './slot-recorder.ts';
-import { type SimState, type SimulatedSchedule, type SimulationInput, watchKey } from './state.ts';
+import type { SimState, SimulatedSchedule, SimulationInput } from './state.ts';
 import type { QueuedRuns } from './tally.ts';
 import { runTick } from './tick.ts';
 import { addToSetMap, newWakeQueue } from './wake-queue.ts';
@@ -112,7 +113,8 @@ function initialState(input: SimulationInput, realSettings: Settings): SimState 
   const sim = { ...open, orders: played && newOrderSimulator(open, played) };
   for (const [id, { kind, schedule, decision }] of first.entries) {
     if (decision === undefined || !sim.scope.ids.has(id)) continue;
-    for (const key of schedule.ownKeys) addToSetMap(sim.watchers, watchKey(typeId(kind.run), key), id);
+    const watchers = memoized(sim.watchers, typeId(kind.run), () => new Map());
+    for (const key of schedule.ownKeys) addToSetMap(watchers, key, id);
   }
   scheduleInitialRunEnds(sim, first.entries);
   return sim;

@@ -89,8 +89,8 @@ export interface SimState {
   readonly scope: SimulationScope;
   /** Schedules that are not evaluated before their next slot, whatever their runs do. */
   readonly resting: Set<string>;
-  /** Schedule ids by run key. */
-  readonly watchers: Map<string, Set<string>>;
+  /** Schedule ids by run type and run key. */
+  readonly watchers: Map<string, Map<string, Set<string>>>;
   /** Schedules with a waiting slot, by run type. Any run of that type can affect them. */
   readonly waiting: Map<string, Set<string>>;
   /** Keyed by the first tick that sees them. */
@@ -104,15 +104,13 @@ export interface SimState {
   readonly orders: OrderSimulator | undefined;
 }
 
-export function watchKey(type: string, key: string): string {
-  return `${type} ${key}`;
-}
-
 /** Schedules an evaluation of every schedule that watches the run. */
 export function wakeWatchers(sim: Omit<SimState, 'orders'>, { type, keys }: RunChange, tick: Instant): void {
-  const concerned = keys.flatMap((key) => [...(sim.watchers.get(watchKey(type, key)) ?? [])]);
-  for (const id of [...concerned, ...(sim.waiting.get(type) ?? [])])
+  const wake = (id: string): void => {
     if (!sim.resting.has(id)) sim.agenda.wake(id, tick);
+  };
+  for (const key of keys) sim.watchers.get(type)?.get(key)?.forEach(wake);
+  sim.waiting.get(type)?.forEach(wake);
 }
 
 export interface OrderToSimulate {

@@ -81,7 +81,7 @@ export function computeCronJobStatus(cronJob: KubeObject, input: SettleInput, wi
       ...(active.length === 0 ? {} : { active }),
       ...scheduleTimes(status, settledSlot(input), success),
     },
-    events: cronJobEvents(cronJob, input, window),
+    events: input.emitsEvents === false ? [] : cronJobEvents(cronJob, input, window),
     findings: findings(input),
     ...verdictPart(input),
   };
