@@ -17,7 +17,7 @@ import { type CompiledTiming, compileTiming, type TimingInput } from '#core/slot
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
 import { quoted } from '#kubernetes/api/shown-value.ts';
-import { type NextOptions, windowOf } from './next.ts';
+import { checkListedSlots, type NextOptions, windowOf } from './next.ts';
 
 export interface ExpressionResult extends UseCaseResult {
   readonly slots: readonly ForecastSlot[];
@@ -82,6 +82,7 @@ export async function nextOfExpression(
   const { zone, notes, calendar } = read.timing;
   const triggers = [{ name: '', written: expression, timing, compiled: read.timing, range: undefined }];
   const slots = forecast(triggers, now, windowOf(options, now));
+  checkListedSlots(slots.length);
   return {
     status: 'complete',
     diagnostics: [],

@@ -4,7 +4,13 @@ import type { RepositorySource } from '#app/session/load/manifest-source.ts';
 import { distinctDiagnostics, loadRepository, targetsWith, toSource } from '#app/session/load/repository.ts';
 import { type Call, resolveNow } from '#app/session/load/session.ts';
 import type { CommonOptions, Optional } from '#app/session/options.ts';
-import { distinctNotices, type Notice, notice, type UseCaseResult } from '#app/session/result.ts';
+import {
+  distinctNotices,
+  invalidOptions,
+  type Notice,
+  notice,
+  type UseCaseResult,
+} from '#app/session/result.ts';
 import { openDisplayZone } from '#app/tick/select/display-zone.ts';
 import { scheduleOnlyTickOptions, withAllSchedules } from '#app/tick/select/find-schedule.ts';
 import { matchesRef, parseScheduleFilter } from '#app/tick/select/object-ref.ts';
@@ -20,6 +26,9 @@ import { formatLocal, offsetAt, type Zone } from '#core/time/zone.ts';
 
 /** One week of a schedule that fires every minute. */
 export const MAX_SLOTS_IN_WINDOW = 10_080;
+
+/** Each listed slot takes about 2 KiB of memory. */
+const MAX_LISTED_SLOTS = 250_000;
 
 export type NextOptions = CommonOptions &
   Optional<{
@@ -38,8 +47,17 @@ export interface NextResult extends UseCaseResult<ReturnType<typeof toForecastDo
 }
 
 export function windowOf({ count, windowSeconds }: NextOptions, now: Instant): ForecastWindow {
-  if (windowSeconds === undefined) return { count: count ?? 5 };
-  return { count: count ?? MAX_SLOTS_IN_WINDOW, upTo: instant(now + windowSeconds) };
+  // One slot over the limit is enough to reject the list.
+  const most = count === undefined ? undefined : Math.min(count, MAX_LISTED_SLOTS + 1);
+  if (windowSeconds === undefined) return { count: most ?? 5 };
+  return { count: most ?? MAX_SLOTS_IN_WINDOW, upTo: instant(now + windowSeconds) };
+}
+
+export function checkListedSlots(slots: number): void {
+  if (slots > MAX_LISTED_SLOTS)
+    throw invalidOptions(
+      `the list would have more than ${MAX_LISTED_SLOTS} slots: ask for a lower count, a shorter period or fewer schedules`,
+    );
 }
 
 /** Forecasts each cluster or overlay by itself, and lists them together. */
@@ -115,7 +133,14 @@ export async function next(call: Call<NextOptions>): Promise<NextResult> {
     return nextInRepository(call, store.manifests);
   return withAllSchedules({ ...call, overrides: scheduleOnlyTickOptions }, (evaluation, changeSet) => {
     const { tick, now } = evaluation;
-    const own = forecastSchedules({ ...tick.reconciliation, changeSet }, windowOf(options, now));
+    let listed = 0;
+    const own = changeSet.schedules.flatMap((schedule) => {
+      const one = { ...tick.reconciliation, changeSet: { ...changeSet, schedules: [schedule] } };
+      const found = forecastSchedules(one, windowOf(options, now));
+      listed += found[0]?.slots.length ?? 0;
+      checkListedSlots(listed);
+      return found;
+    });
     evaluation.notices.push(...guessedHashNotices(evaluation.input, own));
     const forecasts = zone === undefined ? own : own.map((schedule) => shownIn(zone, schedule));
     return {

@@ -28,7 +28,7 @@ type Flags = FlagValues<typeof FLAGS>;
 export const command = defineCommand({
   brief: 'Show upcoming slots in UTC and local time',
   description: `Lists the next slots of all schedules, a KIND or KIND/NAME, in chronological order. Slots that a
-clock change skips or repeats are marked.
+clock change skips or repeats are marked. A list can have up to 250,000 slots.
 
 Instead of KIND/NAME, you can pass a CronJob's cron expression in quotes. That needs no cluster.
 
