@@ -19,8 +19,8 @@ interface NodePortsOptions {
 const MAX_TEXT_BYTES = 16 * 1024 * 1024;
 
 /** Reads regular files only, because a named pipe or device could block the process. */
-async function readText(path: string): Promise<string> {
-  const read = readBytes(path, MAX_TEXT_BYTES);
+async function readText(path: string, maxBytes = MAX_TEXT_BYTES): Promise<string> {
+  const read = readBytes(path, maxBytes);
   if ('fault' in read) {
     const code = read.fault.code === 'LimitExceeded' ? 'EFBIG' : 'EFTYPE';
     throw Object.assign(new Error(read.fault.what), { code });
@@ -54,7 +54,7 @@ export function nodePorts({ cwd, ...host }: NodePortsOptions): Omit<Ports, 'read
     cwd,
     clock: Date.now,
     isStopped: () => host.stop.aborted,
-    readText: (path) => readText(resolve(cwd, path)),
+    readText: (path, maxBytes) => readText(resolve(cwd, path), maxBytes),
     isDirectory: (path) => isDirectory(resolve(cwd, path)),
     renderJson,
     holder: newHolder,

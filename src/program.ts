@@ -54,9 +54,14 @@ function flush(stream: NodeJS.WriteStream): Promise<unknown> {
   return new Promise((done) => stream.write('', () => setImmediate(done)));
 }
 
-async function readStdin(): Promise<Uint8Array> {
+async function readStdin(maxBytes = Number.POSITIVE_INFINITY): Promise<Uint8Array> {
   const chunks: Buffer[] = [];
-  for await (const chunk of process.stdin) chunks.push(Buffer.from(chunk));
+  let length = 0;
+  for await (const chunk of process.stdin) {
+    chunks.push(chunk);
+    length += chunk.length;
+    if (length > maxBytes) break;
+  }
   return Buffer.concat(chunks);
 }
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { toJson } from '#render/text/json.ts';
+import { compactJsonPieces, toJson } from '#render/text/json.ts';
 import { toYaml } from '#render/text/yaml.ts';
 
 const UNSEEN_IN_A_LINE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/u;
@@ -59,6 +59,13 @@ b:
 `);
 });
 
+test('compact JSON has one line for each value below the given level', () => {
+  const document = { b: [{ y: [1, 2], x: '\u202e' }, []], a: {}, c: undefined };
+  expect([...compactJsonPieces(document, 2)].join('')).toBe(
+    '{\n  "a": {},\n  "b": [\n    {"x":"\\u202e","y":[1,2]},\n    []\n  ]\n}',
+  );
+});
+
 test('toYaml formats scalars and empty collections', () => {
   expect([toYaml('x'), toYaml(null), toYaml({}), toYaml([])]).toEqual(['x\n', 'null\n', '{}\n', '[]\n']);
 });
@@ -81,6 +88,7 @@ test('random values round-trip through JSON and YAML output, which has no invisi
       const json = toJson(value);
       const yaml = toYaml(value);
       expect(JSON.parse(json)).toEqual(want);
+      expect(JSON.parse([...compactJsonPieces(value, 2)].join(''))).toEqual(want);
       expect(parse(yaml, { schema: 'yaml-1.1', merge: false })).toEqual(want);
       expect(parse(yaml)).toEqual(want);
       for (const line of `${json}${yaml}`.split('\n')) expect(line).not.toMatch(UNSEEN_IN_A_LINE);

@@ -141,8 +141,10 @@ export interface Ports extends Registry {
   /** Whether the caller asked to stop. Checked between writes. */
   readonly isStopped: () => boolean;
   /** Supplies the content of the path `-`. */
-  readonly readStdin: () => Promise<Uint8Array>;
-  readonly readText: (path: string) => Promise<string>;
+  /** May stop once it has more than `maxBytes`. */
+  readonly readStdin: (maxBytes?: number) => Promise<Uint8Array>;
+  /** Rejects a file of more than `maxBytes` (default: 16 MiB). */
+  readonly readText: (path: string, maxBytes?: number) => Promise<string>;
   readonly isDirectory: (path: string) => Promise<boolean>;
   /** Renders each string of a value as a Liquid template. `path` locates the value in errors. */
   readonly renderJson: (value: Json, path: FieldPath, variables: JsonObject) => Promise<RenderedValue>;

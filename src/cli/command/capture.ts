@@ -3,9 +3,8 @@ import { EXIT_BY_STATUS } from '#app/session/exit-code.ts';
 import { budgetFlags, defaultChoiceFlag, inputFlags, outputFlags, tickFlags } from '#cli/args/flags.ts';
 import { callOf } from '#cli/args/options.ts';
 import { defineCommand } from '#cli/define-command.ts';
+import { captureText } from '#cli/output/capture-text.ts';
 import { present } from '#cli/output/present.ts';
-import { toJson } from '#render/text/json.ts';
-import { toYaml } from '#render/text/yaml.ts';
 
 export const command = defineCommand({
   brief: "Save a tick's input to a file for offline plan, next and explain",
@@ -22,7 +21,10 @@ to. If one of its backups waits for budgets.maxRunningBackups, the file also has
 queue. Only events about schedules, BackupJobs, RestoreJobs and managed Jobs are included.
 
 Equal secrets get the same numbered mask. The command checks that the capture gives the same plan as its
-source.`,
+source.
+
+A capture of more than about 4 MiB is printed as JSON with one object per line, which is also valid YAML.
+The limit is 400 MiB.`,
   examples: {
     'Capture the current cluster': 'capture > capture.yaml',
     'Capture one namespace': 'capture -n team-a > capture.yaml',
@@ -42,8 +44,11 @@ source.`,
     'no-color': outputFlags['no-color'],
   },
   run(flags, io) {
-    const serialize = flags.output === 'json' ? toJson : toYaml;
-    return present(io, flags, capture(callOf(io, flags), serialize), ({ text, status }) => {
+    const written = capture(callOf(io, flags)).then((result) => ({
+      ...result,
+      text: captureText(result.document(), flags.output),
+    }));
+    return present(io, flags, written, ({ text, status }) => {
       io.stdout.write(text);
       return EXIT_BY_STATUS[status];
     });

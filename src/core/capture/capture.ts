@@ -51,3 +51,15 @@ export interface Capture extends RecordedReads {
 /** A capture has no `apiVersion` or `metadata`, so Kubernetes tools do not mistake it for an object. */
 export const CAPTURE_KIND = 'MinutehandCapture';
 export const CAPTURE_FORMAT = 1;
+
+/** A capture is read as one string, and Node's strings end at 512 MiB. */
+export const MAX_CAPTURE_BYTES = 400 * 1024 * 1024;
+
+export function captureTooLarge(): Diagnostic {
+  return {
+    code: 'LimitExceeded',
+    severity: 'error',
+    what: `the capture is larger than ${MAX_CAPTURE_BYTES / 1024 / 1024} MiB`,
+    fix: 'capture one namespace with -n, or several with `namespaces: [a, b]` in the configuration',
+  };
+}

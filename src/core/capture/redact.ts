@@ -32,13 +32,12 @@ const NAME_MEMBER = /(?:^|[a-z])(?:name|namespace|uid)$/i;
 const SELECTING = new Set(['labels', 'matchLabels', 'matchExpressions', 'nodeSelector', 'ownerReferences']);
 
 function collectNames(value: unknown, names: Set<string>, isNamed: (member: string) => boolean): void {
-  const items = Array.isArray(value) ? value.map((item) => ['', item] as const) : [];
-  const members = isObject(value) ? Object.entries(value) : items;
-  for (const [key, member] of members) {
-    if (typeof member === 'string') {
-      if (isNamed(key)) names.add(member);
-    } else collectNames(member, names, SELECTING.has(key) ? () => true : isNamed);
-  }
+  const visit = (key: string, member: unknown): void => {
+    if (typeof member === 'object') collectNames(member, names, SELECTING.has(key) ? () => true : isNamed);
+    else if (typeof member === 'string' && isNamed(key)) names.add(member);
+  };
+  if (Array.isArray(value)) for (const item of value) visit('', item);
+  else if (isObject(value)) for (const key of Object.keys(value)) visit(key, value[key]);
 }
 
 const DATA = /^\s*[[{]/;

@@ -1,4 +1,5 @@
-import { canonicalJson } from '#core/object/canonical.ts';
+import { canonicalJson, isObject } from '#core/object/canonical.ts';
+import { compareText } from '#core/object/key.ts';
 import { INVISIBLE } from './escape-text.ts';
 
 /** Serializes deterministically, with sorted keys, two-space indentation and a final newline. */
@@ -17,6 +18,24 @@ export function* jsonPieces(document: object, key: string, items: Iterable<unkno
     separator = ',';
   }
   yield `${separator && '\n  '}${after}`;
+}
+
+/** Indents only the outer `levels`, so that each value below them takes one line. It needs memory for only one of those. */
+export function* compactJsonPieces(value: unknown, levels: number, indent = ''): Generator<string> {
+  const isList = Array.isArray(value);
+  const members = levels > 0 && (isList || isObject(value)) ? Object.entries(value) : [];
+  const present = members.filter(([, member]) => member !== undefined);
+  if (present.length === 0) {
+    yield escapeJson(canonicalJson(value));
+    return;
+  }
+  let before = isList ? '[' : '{';
+  for (const [key, member] of isList ? present : present.sort(([a], [b]) => compareText(a, b))) {
+    yield `${before}\n${indent}  ${isList ? '' : `${escapeJson(JSON.stringify(key))}: `}`;
+    yield* compactJsonPieces(member, levels - 1, `${indent}  `);
+    before = ',';
+  }
+  yield `\n${indent}${isList ? ']' : '}'}`;
 }
 
 /** Escapes each UTF-16 code unit, except a line break. */

@@ -54,3 +54,7 @@ export function missingPathDiagnostic(shown: string, remedy?: string): Diagnosti
 export function isNotFoundError(error: unknown): boolean {
   return ['ENOENT', 'ENOTDIR'].includes(codeOf(error));
 }
+
+export function isTooLargeError(error: unknown): boolean {
+  return codeOf(error) === 'EFBIG';
+}

@@ -1,6 +1,7 @@
 import { withOptions } from '#app/session/config/overrides.ts';
 import { readSettings } from '#app/session/config/settings.ts';
-import { openCapture } from '#app/session/load/read-capture.ts';
+import { replayCapture } from '#app/session/load/open-capture.ts';
+import { readCaptureData } from '#app/session/load/read-capture.ts';
 import { narrowingOptions, selectionOf } from '#app/session/load/select.ts';
 import { assertOneInstallation, type Call, withSession } from '#app/session/load/session.ts';
 import type { Ports } from '#app/session/ports.ts';
@@ -11,26 +12,32 @@ import { withQueueElsewhere } from '#app/tick/queue-elsewhere.ts';
 import { decideTick, evaluate, resultStatusOfReads, wholeChangeSet } from '#app/tick/tick.ts';
 import { literalPasswords } from '#backups/database/workload-login.ts';
 import type { Capture } from '#core/capture/capture.ts';
-import { type RedactedCapture, toCaptureDocument } from '#core/capture/document.ts';
+import { type CaptureDocument, type RedactedCapture, toCaptureDocument } from '#core/capture/document.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
 import { typeId } from '#core/model/observed.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
+import type { JsonObject } from '#core/object/object.ts';
 import { plural } from '#core/text/plural.ts';
 import { omit } from '#review/repository/fields/copies.ts';
 import { recordingStore } from '#store/recording-store.ts';
 import { diagnosticsIn, type Extras, type Narrowing, narrowCapture } from './narrow.ts';
 
-export interface CaptureResult extends UseCaseResult<RedactedCapture['document']> {
-  readonly text: string;
-}
+export type CaptureResult = UseCaseResult<CaptureDocument>;
 
 const INEXACT =
   'this capture gives a different plan than its source, because a masked value or an omitted object affects the result';
 
-/** Whether planning from the serialized capture gives the same change set. Masking a value can change it. */
-async function replaysTo(ports: Ports, text: string, expected: ChangeSet): Promise<boolean> {
-  const { capture, config, store, input } = await openCapture(ports, 'the capture', text);
+/** Whether planning from the document gives the same change set. Masking a value can change it. */
+async function replaysTo(ports: Ports, document: CaptureDocument, expected: ChangeSet): Promise<boolean> {
+  const file = 'the capture';
+  // The document is plain JSON, so the cast is safe.
+  const read = readCaptureData(ports, document as unknown as JsonObject, () => ({
+    file,
+    line: 1,
+    column: 1,
+  }));
+  const { capture, config, store, input } = replayCapture(read, file);
   const settings = await readSettings(ports, {}, capture.origin, config);
   const tick = await decideTick(store, { ...settings, selection: selectionOf({}, config), now: capture.now });
   return (
@@ -50,7 +57,6 @@ const HAS_QUEUE =
   "the plan depends on other namespaces' unfinished backups and restore tests, so the file includes them";
 
 interface Serialized extends RedactedCapture {
-  readonly text: string;
   readonly isExact: boolean;
   readonly extras?: Extras;
 }
@@ -74,10 +80,7 @@ async function narrowest(
 }
 
 /** Records a tick's input and settings, with secrets masked. */
-export async function capture(
-  call: Call,
-  serialize: (document: unknown) => string = canonicalJson,
-): Promise<CaptureResult> {
+export async function capture(call: Call): Promise<CaptureResult> {
   return withSession({ ...call, scope: 'tick' }, async (session) => {
     const { ports, input, now, origin, kinds, drivers, notices, config, settings } = session;
     assertOneInstallation(session);
@@ -108,11 +111,10 @@ export async function capture(
     const eventOwners = [...kinds.map((kind) => kind.resource), ...drivers.flatMap(({ orders }) => orders)];
     const serializeAndReplay: Serializer = async (one, expected) => {
       const redacted = toCaptureDocument(one, new Set(eventOwners.map(typeId)), literalPasswords);
-      const text = serialize(redacted.document);
-      return { ...redacted, text, isExact: await replaysTo(ports, text, expected) };
+      return { ...redacted, isExact: await replaysTo(ports, redacted.document, expected) };
     };
     const { namespaces } = session.selection;
-    const { document, masked, text, isExact, extras } = namespaces
+    const { document, masked, isExact, extras } = namespaces
       ? await narrowest(recording, evaluation.changeSet, { namespaces, kinds }, serializeAndReplay)
       : await serializeAndReplay(recording, evaluation.changeSet);
     if (extras?.queue) notices.push(notice(HAS_QUEUE));
@@ -125,7 +127,6 @@ export async function capture(
       diagnostics: evaluation.diagnostics.filter(
         ({ code }) => code === 'ListUnreadable' || code === 'FileUnreadable',
       ),
-      text,
       document: () => document,
     };
   });

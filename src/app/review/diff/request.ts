@@ -5,7 +5,7 @@ import { findInstallation } from '#app/session/load/cluster-installation.ts';
 import type { Installation } from '#app/session/load/installation.ts';
 import { usableFor } from '#app/session/load/installed-settings.ts';
 import { listTypes } from '#app/session/load/list.ts';
-import { openCapture } from '#app/session/load/read-capture.ts';
+import { openCapture } from '#app/session/load/open-capture.ts';
 import { namespaceOf, narrowedSelection, type Selection, selectionOf } from '#app/session/load/select.ts';
 import {
   type ClusterStoreRef,

@@ -1,6 +1,5 @@
 import { type Config, readConfigData } from '#app/session/config/config.ts';
-import type { OpenedStore, Ports, Registry } from '#app/session/ports.ts';
-import { diagnosticError } from '#app/session/result.ts';
+import type { Registry } from '#app/session/ports.ts';
 import { CAPTURE_FORMAT, CAPTURE_KIND, type Capture } from '#core/capture/capture.ts';
 import { malformedPlaces, placeLookupFrom } from '#core/capture/places.ts';
 import { type LiveObject, labelledId, liveId } from '#core/kind/driver.ts';
@@ -11,16 +10,12 @@ import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { FieldPath, JsonObject, KubeObject, Place, SourcedObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { itemsAt } from '#core/object/value-at.ts';
-import { decodeText } from '#core/text/decode-text.ts';
 import { parseInstant } from '#core/time/instant.ts';
 import { zodFindings } from '#kubernetes/api/zod-findings.ts';
-import { unreadable } from '#source/files/file-diagnostics.ts';
 import { defaultLimits } from '#source/limits.ts';
 import { readObject } from '#source/objects/read-object.ts';
-import { parseData } from '#source/parse-data.ts';
-import { replayStore } from '#store/replay-store.ts';
+import { tooDeepProblem } from '#source/text/describe.ts';
 import { CaptureFile, type SerializedListing, type SerializedObject } from './capture-schema.ts';
-import { type Input, NO_INPUT } from './input.ts';
 
 export type ReadCapture =
   | { readonly ok: true; readonly capture: Capture; readonly config: Config }
@@ -165,7 +160,7 @@ function readFile(file: CaptureFile, reader: Reader): Capture | undefined {
   return { program, now, origin, config, findings, failedReads, lists, found, labelled };
 }
 
-function notACapture(place: Place, why: string): Diagnostic {
+export function notACapture(place: Place, why: string): Diagnostic {
   const what = `the file is not a capture: ${why}`;
   return { code: 'InvalidCapture', severity: 'error', place, what, fix: CAPTURE_FIX };
 }
@@ -189,21 +184,33 @@ function headProblem(value: JsonObject, { placeOf }: Reader): Diagnostic | undef
   return { code: 'CaptureVersion', severity: 'error', place, what, fix };
 }
 
-function invalid(diagnostics: readonly Diagnostic[]): ReadCapture {
+export function invalid(diagnostics: readonly Diagnostic[]): ReadCapture {
   return { ok: false, diagnostics: diagnostics.slice(0, MAX_DIAGNOSTICS) };
 }
 
+function isDeeperThan(value: unknown, levels: number): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return levels === 0 || Object.values(value).some((member) => isDeeperThan(member, levels - 1));
+}
+
 /** Validates the parsed content of a capture. */
-function readCaptureData(registry: Registry, value: JsonObject, placeOf: Reader['placeOf']): ReadCapture {
+export function readCaptureData(
+  registry: Registry,
+  value: JsonObject,
+  placeOf: Reader['placeOf'],
+): ReadCapture {
   const found: Diagnostic[] = [];
   const reader: Reader = {
     placeOf,
     report: (path, what, { code = 'InvalidCapture', fix } = {}) => {
-      found.push(omitUndefined({ code, severity: 'error', place: placeOf(path), what, fix }));
+      if (found.length < MAX_DIAGNOSTICS)
+        found.push(omitUndefined({ code, severity: 'error', place: placeOf(path), what, fix }));
     },
   };
   const head = headProblem(value, reader);
   if (head !== undefined) return invalid([head]);
+  if (isDeeperThan(value, defaultLimits.depth))
+    return invalid([{ ...tooDeepProblem(defaultLimits.depth), severity: 'error', place: placeOf([]) }]);
   const parsed = CaptureFile.safeParse(value);
   if (!parsed.success) {
     for (const { path, what, fix } of zodFindings(parsed.error.issues, value, []))
@@ -215,52 +222,4 @@ function readCaptureData(registry: Registry, value: JsonObject, placeOf: Reader[
   if (!config.ok) found.push(...config.diagnostics);
   if (capture === undefined || !config.ok || found.length > 0) return invalid(found);
   return { ok: true, capture, config: config.config };
-}
-
-/** Parses a capture. Problems are returned as diagnostics with a line and column. */
-export function parseCapture(registry: Registry, file: string, text: string): ReadCapture {
-  if (text.length > defaultLimits.fileBytes) {
-    const mebibytes = defaultLimits.fileBytes / 1024 / 1024;
-    const what = `the capture is larger than ${mebibytes} MiB`;
-    const fix = 'limit the capture with `namespaces: [a, b]` in the configuration';
-    return invalid([
-      { code: 'LimitExceeded', severity: 'error', place: { file, line: 1, column: 1 }, what, fix },
-    ]);
-  }
-  const { value, placeOf, diagnostics } = parseData(file, text);
-  const errors = diagnostics.filter(({ severity }) => severity === 'error');
-  // Syntax errors are only useful if the file is meant to be a capture.
-  if (errors.length > 0 && !text.includes(CAPTURE_KIND))
-    return invalid([notACapture(placeOf([]), `it does not contain ${CAPTURE_KIND}`)]);
-  if (errors.length > 0) return invalid(errors);
-  if (isObject(value)) return readCaptureData(registry, value, placeOf);
-  return invalid([notACapture(placeOf([]), value === null ? 'it is empty' : 'it is not a mapping')]);
-}
-
-/** A capture, with a store that replays it. */
-export interface OpenedCapture {
-  readonly capture: Capture;
-  readonly config: Config;
-  readonly store: OpenedStore;
-  readonly input: Input;
-}
-
-async function readText(ports: Ports, file: string): Promise<string> {
-  // One byte over the limit is enough for the parser to reject the capture.
-  if (file === '-') return decodeText((await ports.readStdin()).subarray(0, defaultLimits.fileBytes + 1));
-  try {
-    return await ports.readText(file);
-  } catch (error) {
-    const { why: _why, ...diagnostic } = unreadable(file, error);
-    throw diagnosticError('InvalidInput', [diagnostic]);
-  }
-}
-
-/** Opens the capture in `text`, or else the one in `file`. */
-export async function openCapture(ports: Ports, file: string, text?: string): Promise<OpenedCapture> {
-  const parsed = parseCapture(ports, file, text ?? (await readText(ports, file)));
-  if (!parsed.ok) throw diagnosticError('InvalidInput', parsed.diagnostics);
-  const { capture, config } = parsed;
-  const input = { ...NO_INPUT, diagnostics: capture.findings.input, failedReads: capture.failedReads };
-  return { capture, config, input, store: replayStore(capture, `capture ${file}`) };
 }

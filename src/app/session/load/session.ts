@@ -27,7 +27,7 @@ import {
 } from './installed-settings.ts';
 import type { Reader } from './list.ts';
 import type { ManifestSource } from './manifest-source.ts';
-import type { OpenedCapture } from './read-capture.ts';
+import type { OpenedCapture } from './open-capture.ts';
 import { chooseInstallation } from './releases.ts';
 import {
   localTypes,
@@ -122,7 +122,7 @@ export async function loadCall(call: Call): Promise<Loaded> {
     throw invalidOptions('`dryRun` must be "client", or "server" with a cluster');
   const captured =
     ref.kind === 'capture'
-      ? await (await import('./read-capture.ts')).openCapture(ports, ref.file)
+      ? await (await import('./open-capture.ts')).openCapture(ports, ref.file)
       : undefined;
   const origin = captured?.capture.origin ?? originOf(ref);
   const settings = await readSettings(ports, options, origin, captured?.config);
@@ -135,6 +135,7 @@ export async function loadCall(call: Call): Promise<Loaded> {
           state: ref.state,
           focus,
           keepsTexts: true,
+          cache: new Map(),
         })
       : (captured?.input ?? NO_INPUT);
   const now = resolveNow(ports, options, captured);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { parseCapture } from '#app/session/load/read-capture.ts';
+import { parseCapture } from '#app/session/load/open-capture.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { cronJob, list } from '#test/support/manifests.ts';
 import { REGISTRY } from '#test/support/registry.ts';

@@ -1,8 +1,12 @@
+import { truncate } from 'node:fs/promises';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { parseCapture } from '#app/session/load/read-capture.ts';
+import { parseCapture } from '#app/session/load/open-capture.ts';
+import { nodePorts } from '#node-ports.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { edited, makeCapture, planOf } from './captured.ts';
 
 describe('plan --from with an invalid capture', () => {
@@ -101,13 +105,36 @@ describe('plan --from with an invalid capture', () => {
     expect(stderr).not.toContain('not a capture');
   });
 
-  test('rejects a file that is missing or larger than 16 MiB', async () => {
+  test('rejects a file that is missing, or larger than 16 MiB and not JSON', async () => {
     const missing = await runMinutehand(['plan', '--from', 'nowhere.yaml']);
     expect(missing).toMatchObject({ code: 1, stdout: '' });
     expect(missing.stderr).toContain('nowhere.yaml does not exist');
     const large = await runMinutehand(['plan', '--from', '-'], { stdin: '#'.repeat(16 * 1024 * 1024 + 1) });
     expect(large).toMatchObject({ code: 1, stdout: '' });
     expect(large.stderr).toContain('error LimitExceeded');
+  });
+
+  test('rejects a file of more than 400 MiB without reading it', async () => {
+    const cwd = await temporaryFolder({ 'capture.yaml': '' });
+    await truncate(join(cwd, 'capture.yaml'), 400 * 1024 * 1024 + 1);
+    const { readText } = nodePorts({ cwd, env: {}, stop: new AbortController().signal });
+    const { code, stderr } = await runMinutehand(['plan', '--from', 'capture.yaml'], { cwd, readText });
+    expect(code).toBe(1);
+    expect(stderr).toContain('error LimitExceeded: the capture is larger than 400 MiB');
+  });
+
+  test.each([
+    ['2 MiB', 2, '"now": "yesterday"', /capture\.yaml:\d\d+:\d+: error InvalidCapture: now is "yesterday"/],
+    ['17 MiB', 17, '"now": "yesterday"', /capture\.yaml:1:1: error InvalidCapture: now is "yesterday"/],
+    ['17 MiB', 17, `"now": ${'['.repeat(100_000)}${']'.repeat(100_000)}`, /error LimitExceeded: .* 100 /],
+    ['17 MiB', 17, '"now": ', /is not a complete JSON object/],
+  ])('reports the error in a JSON capture of %s (%#)', async (_size, mebibytes, field, message) => {
+    const { text } = await makeCapture('-o', 'json');
+    const { code, stderr } = await planOf(
+      edited(text, /"now": "[^"]*"/, field) + ' '.repeat(mebibytes * 2 ** 20),
+    );
+    expect(code).toBe(1);
+    expect(stderr).toMatch(message);
   });
 
   test('plan -f also rejects a valid capture as a manifest', async () => {
