@@ -10,6 +10,7 @@ import { defaultLimits } from './limits.ts';
 import { rejectDuplicates } from './objects/duplicates.ts';
 import { chartPathResolver, mayBeRelevant, type Relevance } from './objects/unrelated.ts';
 import { allDocumentsWereRead, type ParsedManifest, parseFile, skippedFileNote } from './parse.ts';
+import type { ParseCache } from './parse-cache.ts';
 import type { RenderedTarget } from './rendered-target.ts';
 
 export interface ReadOptions {
@@ -19,6 +20,8 @@ export interface ReadOptions {
   readonly relevance?: Relevance | undefined;
   /** Return the texts too, so that a comparison can find changes that were not evaluated. */
   readonly keepsTexts?: boolean | undefined;
+  /** Shares the parsing with another read. */
+  readonly cache?: ParseCache | undefined;
 }
 
 export interface SourceText {
@@ -26,6 +29,8 @@ export interface SourceText {
   /** The path below the directory that the user named; empty for a named file. */
   readonly name: string;
   readonly text: string;
+  /** Has the text's documents, if it was parsed. */
+  readonly cache?: ParseCache | undefined;
 }
 
 export interface ManifestRequest extends ReadOptions, ListRequest {
@@ -71,7 +76,7 @@ export type ReadFile = (file: ManifestFile) => FileBytes | Promise<FileBytes>;
 export async function collectManifests(
   listing: FileListing,
   readFile: ReadFile,
-  { relevance, keepsTexts = false }: ReadOptions = {},
+  { relevance, keepsTexts = false, cache }: ReadOptions = {},
 ): Promise<Manifests> {
   const parts: ParsedManifest[] = listing.diagnostics.map(emptyManifestsWith);
   const texts: SourceText[] = [];
@@ -84,9 +89,9 @@ export async function collectManifests(
   for (const file of listing.files.filter(({ isRendererInput }) => keepsTexts || !isRendererInput)) {
     const { shown, name = '' } = file;
     const text = await textOf(file, readFile);
-    if (!file.isRendererInput) parts.push(parseText(file, text, relevance, pathInChart(shown)));
+    if (!file.isRendererInput) parts.push(parseText(file, text, { relevance, cache }, pathInChart(shown)));
     if (typeof text !== 'string') continue;
-    if (keepsTexts) texts.push({ file: shown, name, text });
+    if (keepsTexts) texts.push({ file: shown, name, text, cache });
     if (exportFiles.has(shown)) exportTexts.set(shown, text);
   }
   const hasOverlays = names.some((name) => /\bkustomization\.ya?ml$/.test(name));
@@ -122,7 +127,7 @@ function uniqueObjects(objects: readonly SourcedObject[], relevance: Relevance |
 function parseText(
   { shown, scanned }: ManifestFile,
   text: string | Diagnostic,
-  relevance: Relevance | undefined,
+  { relevance, cache }: ReadOptions,
   pathInChart: string | undefined,
 ): ParsedManifest {
   if (typeof text !== 'string') return emptyManifestsWith(text);
@@ -133,7 +138,7 @@ function parseText(
     const note = skippedFileNote({ file: shown, line: 1, column: 1 }, 'part of a Helm chart');
     return { ...emptyManifestsWith(note), complete: !mayBeRelevant(text, relevance) };
   }
-  return parseFile(shown, text, { scanned, relevance });
+  return parseFile(shown, text, { scanned, relevance, cache });
 }
 
 /** The text of a file, or the reason why it cannot be read. */

@@ -1,6 +1,7 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { FieldPath, Json, Place } from '#core/object/object.ts';
 import { defaultLimits } from './limits.ts';
+import type { ParseCache } from './parse-cache.ts';
 import { type FileContext, newFileContext, parseDocumentText } from './read-document.ts';
 import { offsetOfPath } from './text/parsed-value.ts';
 import { splitDocuments } from './text/split-documents.ts';
@@ -26,8 +27,9 @@ export function parseDocuments(
   file: string,
   text: string,
   scalars: FileContext['scalars'] = 'core',
+  cache?: ParseCache,
 ): readonly DataDocument[] {
-  const context = newFileContext(file, text, { scalars });
+  const context = newFileContext(file, text, { scalars, cache });
   const { placeAt } = context;
   return splitDocuments(text, defaultLimits.documents).flatMap((document) =>
     parseDocumentText(document, context).map(

@@ -4,6 +4,7 @@ import { defaultLimits, type Limits } from './limits.ts';
 import type { ReadObjects } from './objects/duplicates.ts';
 import { encryptedFileProblem } from './objects/encrypted.ts';
 import { kindsMentionedIn, type Relevance, skipReason } from './objects/unrelated.ts';
+import type { ParseCache } from './parse-cache.ts';
 import { newFileContext, readDocument } from './read-document.ts';
 import type { Fault } from './text/problem.ts';
 import { splitDocuments } from './text/split-documents.ts';
@@ -14,6 +15,7 @@ export interface ParseOptions {
   readonly scanned?: boolean;
   /** If set, unrelated documents that cannot be read are skipped with a `FileSkipped` note. */
   readonly relevance?: Relevance | undefined;
+  readonly cache?: ParseCache | undefined;
 }
 
 export interface ParsedManifest extends ReadObjects {
@@ -65,8 +67,8 @@ export function parseFile(file: string, content: string, options: ParseOptions =
   const documents = splitDocuments(text, limits.documents);
   if (documents.length > limits.documents)
     return rejectedFile(file, limitExceeded(`${limits.documents} documents`));
-  const context = newFileContext(file, text, { limits, scalars: 'kubectl', scanned: options.scanned });
-  const { relevance } = options;
+  const { relevance, scanned, cache } = options;
+  const context = newFileContext(file, text, { limits, scalars: 'kubectl', scanned, cache });
   let mayHideObjects = false;
   const read = documents.flatMap((source) =>
     readDocument(source, context).map((document) => {

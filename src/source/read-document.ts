@@ -1,14 +1,16 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { memoized } from '#core/object/memoized.ts';
 import { JsonParseError, readJson } from './json/read-json.ts';
 import { defaultLimits, type Limits } from './limits.ts';
 import type { ReadObjects } from './objects/duplicates.ts';
 import { SOPS_VALUE_PREFIX } from './objects/encrypted.ts';
 import { type DocumentContext, isNonKubernetesDocument, objectsInDocument } from './objects/interpret.ts';
 import { attributeToObject, findUnusableObjects } from './objects/unusable-objects.ts';
+import { type CachedDocuments, type ParseCache, parseOnce } from './parse-cache.ts';
 import type { BuildContext } from './text/build-context.ts';
 import { tooDeepProblem } from './text/describe.ts';
 import { createLineIndex } from './text/line-index.ts';
-import { type ParsedValue, parsedScalar } from './text/parsed-value.ts';
+import { type ParsedDocument, type ParsedValue, parsedScalar } from './text/parsed-value.ts';
 import { createProblemCollector, type Fault, type Problem, type ProblemCollector } from './text/problem.ts';
 import type { DocumentText } from './text/split-documents.ts';
 import { buildDocument } from './yaml/build.ts';
@@ -22,25 +24,24 @@ export interface FileContext
     Pick<DocumentContext, 'file' | 'scanned' | 'hasCiphertext'> {
   /** Documents so far. */
   documents: number;
+  readonly cached: CachedDocuments | undefined;
 }
 
 export function newFileContext(
   file: string,
   text: string,
-  options: { scalars: ScalarRules; limits?: Limits; scanned?: boolean | undefined },
+  options: {
+    scalars: ScalarRules;
+    limits?: Limits;
+    scanned?: boolean | undefined;
+    cache?: ParseCache | undefined;
+  },
 ): FileContext {
-  const { scalars, limits = defaultLimits, scanned = false } = options;
+  const { scalars, limits = defaultLimits, scanned = false, cache } = options;
   const hasCiphertext = text.includes(SOPS_VALUE_PREFIX);
   const placeAt = createLineIndex(file, text);
-  return { file, limits, scalars, scanned, hasCiphertext, placeAt, expansion: 0, documents: 0 };
-}
-
-/** A parsed document and its findings. */
-export interface ParsedDocument {
-  readonly built: ParsedValue;
-  readonly findings: ProblemCollector;
-  /** The offset of the syntax error, if any. Later content may be missing. */
-  readonly brokenAt?: number;
+  const cached = cache && memoized(cache, text, () => new Map());
+  return { file, limits, scalars, scanned, hasCiphertext, placeAt, expansion: 0, documents: 0, cached };
 }
 
 /** Reads one YAML document or a sequence of JSON values. A document with an error yields no objects. */
@@ -68,6 +69,10 @@ function recovered(source: DocumentText, file: FileContext): ParsedValue {
 }
 
 export function parseDocumentText(source: DocumentText, file: FileContext): readonly ParsedDocument[] {
+  return parseOnce(file, source.start, () => parseYamlOrJson(source, file));
+}
+
+function parseYamlOrJson(source: DocumentText, file: FileContext): readonly ParsedDocument[] {
   const control = controlCharacter(source);
   if (control !== undefined)
     return [rejectedDocument(control, source.start + control.at, recovered(source, file))];

@@ -8,7 +8,7 @@ import { type KustomizationRequest, readKustomization } from './kustomization.ts
 import { missingDirectoryManifests } from './manifests.ts';
 
 export type RevisionKustomizationRequest = RevisionOptions &
-  Pick<KustomizationRequest, 'dir' | 'timeoutMs' | 'relevance' | 'keepsTexts'>;
+  Pick<KustomizationRequest, 'dir' | 'timeoutMs' | 'relevance' | 'keepsTexts' | 'cache'>;
 
 /**
  * Builds a kustomization at a Git revision in a temporary directory. A missing directory is not an error,
@@ -19,7 +19,7 @@ export async function readRevisionKustomization(
 ): Promise<RevisionManifests> {
   const opened = await openCommit(request);
   if ('fault' in opened) return failedRevisionResult(opened.fault);
-  const { dir, env, timeoutMs, relevance, keepsTexts } = request;
+  const { dir, env, timeoutMs, relevance, keepsTexts, cache } = request;
   const found = locateInCommit(dir, opened, request);
   if (found === 'absent') return { ...missingDirectoryManifests(dir), commit: opened.commit.id };
   if (found === 'outside') {
@@ -32,7 +32,7 @@ export async function readRevisionKustomization(
     const fault = await extractCommit(opened, directory, request);
     if (fault !== undefined) return failedRevisionResult(fault);
     const place = { cwd: directory, dir: posix.relative('/', found.path) || '.' };
-    const manifests = await readKustomization({ ...place, env, timeoutMs, relevance, keepsTexts });
+    const manifests = await readKustomization({ ...place, env, timeoutMs, relevance, keepsTexts, cache });
     // Remove the temporary directory from the builder's messages.
     const diagnostics = manifests.diagnostics.map((one) => ({
       ...one,

@@ -1,5 +1,6 @@
 import type { FieldPath, Json } from '#core/object/object.ts';
 import { minNodeSize } from '#source/limits.ts';
+import type { ProblemCollector } from './problem.ts';
 
 /** A tree of source offsets with the same shape as the value. */
 export type OffsetTree = number | ListOffsets | MapOffsets;
@@ -61,6 +62,14 @@ export interface ParsedValue {
   /** The entries, kept for merge keys. */
   readonly entries?: MappingEntries;
   readonly items?: readonly ParsedValue[];
+}
+
+/** A parsed document and its findings. */
+export interface ParsedDocument {
+  readonly built: ParsedValue;
+  readonly findings: ProblemCollector;
+  /** The offset of the syntax error, if any. Later content may be missing. */
+  readonly brokenAt?: number;
 }
 
 /** One key of a mapping that is being read. */

@@ -29,6 +29,7 @@ import type { Acknowledgement } from '#review/diff/guards/acknowledgement.ts';
 import { acceptedFindings, trippedGuards, withIncidentalNotes } from '#review/diff/guards/guard.ts';
 import { withoutUntrackedValues } from '#review/diff/untracked-values.ts';
 import { changedUnevaluatedInputs, type PlainManifests } from '#review/repository/unrendered/unevaluated.ts';
+import type { ParseCache } from '#source/parse-cache.ts';
 import { pathsOfSide, withAbsentPaths } from './absent-paths.ts';
 import { readCommitTrailers } from './commit-trailers.ts';
 import { findCoverageChanges } from './coverage-changes.ts';
@@ -233,6 +234,7 @@ async function readSides(
   headSource: ManifestSource,
   { ports, read, state, options }: DiffRequest,
 ): Promise<readonly [SideInput, SideInput]> {
+  const cache: ParseCache = new Map();
   const readSide = async (source: SideSource, mayBeAbsent: boolean): Promise<SideInput> => {
     if (source.kind === 'cluster') return { source, input: NO_INPUT };
     const input = await readInput(ports, source, read, {
@@ -240,6 +242,7 @@ async function readSides(
       state,
       mayBeAbsent,
       keepsTexts: true,
+      cache,
       checksOtherKinds: true,
     });
     const diagnostics = withObsoleteAsErrors(input.diagnostics);

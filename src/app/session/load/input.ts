@@ -50,7 +50,7 @@ export const NO_INPUT: Input = {
   absent: [],
 };
 
-export interface InputOptions extends Pick<ReadOptions, 'exclude' | 'keepsTexts'> {
+export interface InputOptions extends Pick<ReadOptions, 'exclude' | 'keepsTexts' | 'cache'> {
   /** The name of the object that the command is about. It selects among the targets of a repository. */
   readonly focus?: string | undefined;
   /** The namespace of the objects that have none. */
@@ -119,10 +119,18 @@ export async function readInput(
   enabled: EnabledKinds,
   options: InputOptions = {},
 ): Promise<Input> {
-  const { state, exclude, keepsTexts, mayBeAbsent = false, checksOtherKinds = false } = options;
+  const { state, exclude, keepsTexts, cache, mayBeAbsent = false, checksOtherKinds = false } = options;
   const kinds = [...new Set(typesOf(enabled.kinds, enabled.drivers).map(({ kind }) => kind))];
   const relevance = { kinds, checksOtherKinds };
-  const common = { exclude, keepsTexts, relevance, cwd: ports.cwd, mayBeAbsent, stdin: ports.readStdin };
+  const common = {
+    exclude,
+    keepsTexts,
+    cache,
+    relevance,
+    cwd: ports.cwd,
+    mayBeAbsent,
+    stdin: ports.readStdin,
+  };
   const plain =
     source.kind === 'repository'
       ? await loadOneTarget(ports, source, enabled, options, options.focus)

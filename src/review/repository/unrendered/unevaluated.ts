@@ -106,8 +106,8 @@ function describe(
 }
 
 function entriesOf(source: SourceText, context: Context): readonly UnresolvedInput[] {
-  const { file, name, text } = source;
-  return parseDocuments(file, text).flatMap((document) => {
+  const { file, name, text, cache } = source;
+  return parseDocuments(file, text, 'core', cache).flatMap((document) => {
     const { value, placeOf } = document;
     const description = value === null ? undefined : describe(source, document, context);
     if (description === undefined) return [];
