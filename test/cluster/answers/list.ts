@@ -21,12 +21,12 @@ export function listAnswers(): void {
       ['kind', `${GROUP_PATH}/nothings`],
       ['version', '/apis/test.minutehand.dev/v9/probes'],
       ['group', '/apis/absent.minutehand.dev/v1/probes'],
-    ])('returns a plain-text 404 for a %s that is not served', async (_, path) => {
+    ])('returns 404 for a %s that is not served, as plain text or in a Status', async (_, path) => {
       const server = await sharedServer();
       const absent = await request(server, 'GET', path);
       expect(absent.status).toBe(404);
-      expect(absent.headers['content-type']).toContain('text/plain');
-      expect(absent.text).toBe('404 page not found\n');
+      const isPlain = absent.headers['content-type']?.includes('text/plain');
+      expect(isPlain ? absent.text.trim() : JSON.parse(absent.text).message).toBe('404 page not found');
     });
 
     test('returns 403 without permission, whether or not the kind is served', async () => {

@@ -60,7 +60,8 @@ function compare(reply: ApiReply, { code, reason, message, text, warning, body }
   if (reason === null) expect(found, reply.text).not.toHaveProperty('reason');
   else if (reason !== undefined) expect(found['reason'], reply.text).toBe(reason);
   if (message !== undefined) expect(found['message']).toContain(message);
-  if (text !== undefined) expect(reply.text).toBe(text);
+  // Kubernetes 1.38 puts the text of an unserved path into a Status.
+  if (text !== undefined) expect(found['message'] ?? reply.text.trim()).toBe(text);
   if (warning !== undefined) expect(reply.warning).toContain(warning);
   if (body !== undefined) expect(found).toMatchObject(body);
 }

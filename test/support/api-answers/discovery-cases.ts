@@ -35,9 +35,9 @@ export const DISCOVERY_CASES: readonly ApiCase[] = [
     ],
   },
   {
-    row: 'discovery of a group or a version that is not served is a 404 in plain text',
+    row: 'discovery of a group or a version that is not served is a 404',
     steps: ['/apis/absent.minutehand.dev', '/apis/absent.minutehand.dev/v1', `${GROUP_ROOT}/v9`].map(
-      (path) => () => ({ method: 'GET', path, want: { code: 404, text: '404 page not found\n' } }),
+      (path) => () => ({ method: 'GET', path, want: { code: 404, text: '404 page not found' } }),
     ),
   },
 ];

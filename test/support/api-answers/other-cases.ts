@@ -83,17 +83,17 @@ function tooLong(field: string, name: string): ApiCase {
 /** Cases for lists, events and built-in types. */
 export const OTHER_CASES: readonly ApiCase[] = [
   {
-    row: 'a list of a custom kind that is not served is a 404 in plain text',
+    row: 'a list of a custom kind that is not served is a 404',
     steps: [
       () => ({
         method: 'GET',
         path: `${GROUP_PATH}/nothings`,
-        want: { code: 404, text: '404 page not found\n' },
+        want: { code: 404, text: '404 page not found' },
       }),
       () => ({
         method: 'GET',
         path: '/apis/absent.minutehand.dev/v1/probes',
-        want: { code: 404, text: '404 page not found\n' },
+        want: { code: 404, text: '404 page not found' },
       }),
     ],
   },

@@ -55,7 +55,7 @@ export function parseApiResponse(reply: HttpReply): ApiResponse {
   const ok = status >= 200 && status < 300;
   if (ok && isObject(body)) return { state: 'ok', body };
   if (isObject(body) && body['kind'] === 'Status') return parseStatus(status, body);
-  // An API server answers an unserved path with Go's plain-text 404, not an HTML page.
+  // An older API server answers an unserved path with Go's plain-text 404, not an HTML page. 1.38 sends a Status.
   if (status === 404 && text.trim() === NOT_FOUND) {
     return { state: 'refused', status, reason: '', message: NOT_FOUND, causes: [] };
   }
