@@ -5,7 +5,6 @@ import { type SuspendResult, setSuspended } from '#app/schedules/set-suspended.t
 import { setSuspendedMany } from '#app/schedules/set-suspended-many.ts';
 import type { ExitCode } from '#app/session/exit-code.ts';
 import { invalidOptions } from '#app/session/result.ts';
-import { dryRunText } from '#render/manual/suspension-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 import { selectionFlags, switchFlag, writeFlags } from './args/flags.ts';
 import { objectArgument, referencesOf } from './args/object-argument.ts';
@@ -14,6 +13,7 @@ import type { FlagValues } from './define-command.ts';
 import type { Io } from './io.ts';
 import { followUp } from './output/follow-up.ts';
 import { presentResult } from './output/present.ts';
+import { dryRunText } from './output/schedules/suspension-text.ts';
 
 export const SUSPENSION_FLAGS = {
   ...writeFlags,

@@ -5,15 +5,15 @@ import { urlProblem } from '#app/session/config/parsers.ts';
 import type { ExitCode } from '#app/session/exit-code.ts';
 import { VERSION } from '#app/session/version.ts';
 import type { Diagnostic, Severity } from '#core/model/diagnostic.ts';
-import { changeLines } from '#health/render/log/change-lines.ts';
-import { diagnosticLine, messageLine } from '#health/render/log/diagnostic-line.ts';
-import { type AnyLogLine, formatLogLine } from '#health/render/log/log-line.ts';
-import { tickLine } from '#health/render/log/tick-line.ts';
-import { tickTimingText } from '#health/render/log/tick-text.ts';
 import { exitCauses } from '#health/telemetry/exit-causes.ts';
 import type { TickRecord } from '#health/telemetry/tick-record.ts';
 import type { CommonFlags, OutputFormat } from './args/flags.ts';
 import type { Io, Output } from './io.ts';
+import { changeLines } from './output/reconcile/change-lines.ts';
+import { diagnosticLine, messageLine } from './output/reconcile/diagnostic-line.ts';
+import { type AnyLogLine, formatLogLine } from './output/reconcile/log-line.ts';
+import { tickLine } from './output/reconcile/tick-line.ts';
+import { tickTimingText } from './output/reconcile/tick-text.ts';
 import { retryReporter } from './output/stderr.ts';
 
 /** Runs a tick, and then logs it and sends telemetry. Telemetry never changes the exit code. */

@@ -19,20 +19,20 @@ const LAYERS = {
   '#health/': '#core/ #kubernetes/pods/ #render/',
   // The only directory of a feature that does I/O.
   '#review/repository/': '#core/ #source/ node: yaml ignore p-limit picomatch zod',
-  '#review/': '#core/ #kubernetes/pods/ #health/ #render/',
-  '#explain/': '#core/ #kubernetes/pods/ #health/ #render/',
+  '#review/': '#core/ #kubernetes/pods/ #health/',
+  '#explain/': '#core/ #kubernetes/pods/ #health/',
   '#source/': '#core/ node: yaml execa ignore p-limit picomatch zod',
   '#net/': '#core/ node: hpagent http-proxy-agent socks-proxy-agent',
   '#render/': '#core/ yaml',
   '#store/*/': '#core/ #net/ #store/port.ts #store/map-concurrently.ts node: p-limit',
   '#store/': '#core/ p-limit',
   '#app/': `#core/ #kubernetes/ ${FEATURES} #source/ #render/text/ #store/*.ts zod`,
-  '#cli/': `#core/ #kubernetes/api/ ${FEATURES} #app/ #render/ @stricli/core`,
+  '#cli/': `#core/ #kubernetes/api/ #kubernetes/pods/ ${FEATURES} #app/ #render/ @stricli/core`,
 };
 
 /** Directories that only the listed ones may import, whatever the layers allow. This keeps output and I/O out of the rules. */
 const IMPORTED_ONLY_BY = {
-  '#render/': '#render/ #*/render/ #cli/ #app/health/sinks/ #app/health/notify/',
+  '#render/': '#render/ #health/render/ #cli/ #app/health/sinks/ #app/health/notify/',
   '#*/render/':
     '#*/render/ #cli/ #app/health/sinks/ #app/health/notify/ #app/session/config/templated-body.ts',
   '#review/repository/': '#review/repository/ #app/',
@@ -54,7 +54,7 @@ const EXCEPTIONS = {
   '#core/slot/extended-days.ts': 'cron-parser',
   '#core/change/field-diff.ts': 'rfc6902',
   '#render/text/schedule-words.ts': 'cronstrue',
-  '#review/render/diff/changed-lines.ts': 'diff yaml',
+  '#cli/output/review/diff/changed-lines.ts': 'diff yaml',
   '#schedules/forecast-only/rules.ts': 'node:crypto',
   '#backups/driver/templates/': 'liquidjs',
   '#store/cluster/auth/': 'yaml zod @kubernetes/client-node/dist/config.js',
@@ -69,7 +69,7 @@ const ORDER = {
   '#health/': 'history past next-run status telemetry notify week',
   '#review/': 'coverage merge diff',
   '#explain/': 'explanation timeline simulation',
-  '#render/': 'text diagnostics plan manual',
+  '#render/': 'text diagnostics',
   '#store/cluster/': 'http auth read write lease',
 };
 
@@ -108,6 +108,12 @@ test('the order of app names all of its directories', () => {
   expect(readdirSync('src/app').sort()).toEqual(ORDER['#app/'].split(' ').sort());
 });
 
+test("a use case's text is in the directory of cli/output that has the name of its own", () => {
+  const directories = globSync('*/', { cwd: 'src/cli/output' });
+  expect(ORDER['#app/'].split(' ')).toEqual(expect.arrayContaining(directories));
+  expect(globSync('**/render', { cwd: 'src' }).sort()).toEqual(['health/render', 'render']);
+});
+
 test.each([
   ['#core/slot/a.ts', 'luxon'],
   ['#core/slot/a.ts', '#core/decide/b.ts'],
@@ -138,7 +144,7 @@ test.each([
   ['#cli/a.ts', '#schedules/cron-job/index.ts'],
   ['#schedules/cron-job/a.ts', '#schedules/managed-job/b.ts'],
   ['#review/diff/a.ts', '#review/repository/b.ts'],
-  ['#health/status/a.ts', '#health/render/status/b.ts'],
+  ['#health/status/a.ts', '#health/render/notify/b.ts'],
   ['#health/status/a.ts', '#render/text/b.ts'],
   ['#backups/plan/a.ts', '#backups/driver/b.ts'],
   ['#app/a.ts', '#backups/driver/b.ts'],

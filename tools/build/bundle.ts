@@ -54,7 +54,7 @@ const fileOf = (name: string): string => `./lib/${name.replace(/^@/, '').split('
 
 /** Large data that only some commands read, for the same reason. */
 const SEPARATE_DATA = [
-  'src/explain/render/timeline/page/compiled.json',
+  'src/cli/output/explain/timeline/page/compiled.json',
   'src/kubernetes/admission/own-rules.json',
   'src/kubernetes/api/openapi/types.json',
 ].map((path) => resolve(path));

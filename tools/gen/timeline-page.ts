@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { transformSync } from 'esbuild';
 import type { Generated } from './generated.ts';
 
-const PAGE = 'src/explain/render/timeline/page';
+const PAGE = 'src/cli/output/explain/timeline/page';
 
 function withHash(text: string) {
   return { text, hash: `sha256-${createHash('sha256').update(text).digest('base64')}` };

@@ -13,7 +13,7 @@ import { objectArgument, referencesOf } from '#cli/args/object-argument.ts';
 import { callOf, withDefaultState } from '#cli/args/options.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import { presentResult } from '#cli/output/present.ts';
-import { adoptManyText, adoptText, resetText } from '#render/manual/adopt-text.ts';
+import { adoptManyText, adoptText, resetText } from '#cli/output/schedules/adopt-text.ts';
 
 export const command = defineCommand({
   brief: 'Take over schedules from a stopped controller',

@@ -6,17 +6,17 @@ import { callOf, toDate, withDefaultState } from '#cli/args/options.ts';
 import { readPastTime } from '#cli/args/times.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import { followUp } from '#cli/output/follow-up.ts';
-import { presentResult } from '#cli/output/present.ts';
-import { formatDuration } from '#core/time/duration.ts';
-import { formatInstant } from '#core/time/instant.ts';
 import {
   backfillSlotsText,
   repeatFailuresText,
   repeatSuccessesText,
-} from '#health/render/status/backfill-slots-text.ts';
-import { backfillText } from '#render/manual/backfill-text.ts';
-import { applyReportText, SERVER_DRY_RUN_FOOTER } from '#render/plan/apply-text.ts';
-import { planText } from '#render/plan/plan-text.ts';
+} from '#cli/output/health/backfill-slots-text.ts';
+import { presentResult } from '#cli/output/present.ts';
+import { backfillText } from '#cli/output/schedules/backfill-text.ts';
+import { applyReportText, SERVER_DRY_RUN_FOOTER } from '#cli/output/tick/apply-text.ts';
+import { planText } from '#cli/output/tick/plan-text.ts';
+import { formatDuration } from '#core/time/duration.ts';
+import { formatInstant } from '#core/time/instant.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 
 const FLAGS = {

@@ -12,8 +12,8 @@ import { optionsOf, storeOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printList } from '#cli/output/present.ts';
+import { coverageMarkdown, coverageText } from '#cli/output/review/coverage/coverage-table.ts';
 import { awaitsAnnotation } from '#review/coverage/coverage.ts';
-import { coverageMarkdown, coverageText } from '#review/render/coverage/coverage-table.ts';
 
 const FLAGS = {
   ...inputFlags,

@@ -17,7 +17,7 @@ import { referencesOf, wordArgument } from '#cli/args/object-argument.ts';
 import { callOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
-import { deletePreviewText, deleteResultText } from '#cli/output/delete-text.ts';
+import { deletePreviewText, deleteResultText } from '#cli/output/backups/delete-text.ts';
 import { presentResult, printPreview } from '#cli/output/present.ts';
 import { printNotice } from '#cli/output/stderr.ts';
 import { plural } from '#core/text/plural.ts';

@@ -22,6 +22,9 @@ import type { Io } from '#cli/io.ts';
 import { findingRenderers, workspacePrefix } from '#cli/output/finding-reports.ts';
 import { documentRenderers, noteUnusedStateDirectory } from '#cli/output/present.ts';
 import { type Renderers, writeReports } from '#cli/output/reports.ts';
+import { diffText } from '#cli/output/review/diff/diff-text.ts';
+import { acknowledgementLines, guardText } from '#cli/output/review/diff/guard-lines.ts';
+import { isUnchanged } from '#cli/output/review/diff/totals-lines.ts';
 import { printNotice, printProblems } from '#cli/output/stderr.ts';
 import { textOptions } from '#cli/output/style.ts';
 import { repositoryPaths } from '#render/diagnostics/repository-path.ts';
@@ -32,9 +35,6 @@ import { scheduleWords } from '#render/text/schedule-words.ts';
 import { GUARD_NAMES, RECOMMENDED_GUARDS } from '#review/diff/diff.ts';
 import { diffDiagnostics, diffNotices } from '#review/diff/documents/diff-diagnostics.ts';
 import { readAcknowledgement } from '#review/diff/guards/acknowledgement.ts';
-import { diffText } from '#review/render/diff/diff-text.ts';
-import { acknowledgementLines, guardText } from '#review/render/diff/guard-lines.ts';
-import { isUnchanged } from '#review/render/diff/totals-lines.ts';
 
 const FORMATS = ['text', 'json', 'yaml', 'markdown', ...FINDING_FORMATS] as const;
 const FLAGS = {
@@ -167,7 +167,7 @@ function isPathUnused({ filename = [], base = '', head }: Flags): boolean {
 }
 
 async function comment({ comparison, tripped }: DiffResult, flags: Flags): Promise<string> {
-  const { diffMarkdown: comparisonMarkdown } = await import('#review/render/diff/diff-markdown.ts');
+  const { diffMarkdown: comparisonMarkdown } = await import('#cli/output/review/diff/diff-markdown.ts');
   const { 'comment-id': id = 'default', 'comment-limit': limit, 'full-report': fullReport } = flags;
   const timetables = comparison.schedules.flatMap(({ timetables }) => Object.values(timetables));
   const triggers = timetables.flatMap((one) => one?.triggers ?? []);

@@ -5,7 +5,7 @@ import { referenceOf, wordArgument } from '#cli/args/object-argument.ts';
 import { callOf, toDate } from '#cli/args/options.ts';
 import { readPastTime } from '#cli/args/times.ts';
 import { defineCommand } from '#cli/define-command.ts';
-import { downloadProgress, downloadText } from '#cli/output/download-text.ts';
+import { downloadProgress, downloadText } from '#cli/output/backups/download-text.ts';
 import { presentResult } from '#cli/output/present.ts';
 
 const FLAGS = {

@@ -18,9 +18,9 @@ import { wordArgument } from '#cli/args/object-argument.ts';
 import { callOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
+import { backupsText } from '#cli/output/explain/explanation/backups-text.ts';
+import { handoversText } from '#cli/output/health/handovers-text.ts';
 import { present, printList } from '#cli/output/present.ts';
-import { backupsText } from '#explain/render/explanation/backups-text.ts';
-import { handoversText } from '#render/manual/handovers-text.ts';
 
 const FLAGS = {
   application: optionalFlag(

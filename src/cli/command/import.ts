@@ -15,7 +15,7 @@ import {
 import { wordArgument } from '#cli/args/object-argument.ts';
 import { callOf } from '#cli/args/options.ts';
 import { defineCommand } from '#cli/define-command.ts';
-import { importText } from '#cli/output/import-text.ts';
+import { importText } from '#cli/output/backups/import-text.ts';
 import { presentResult } from '#cli/output/present.ts';
 
 const FLAGS = {

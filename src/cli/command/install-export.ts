@@ -6,7 +6,7 @@ import type { ExitCode } from '#app/session/exit-code.ts';
 import type { outputFlags } from '#cli/args/flags.ts';
 import type { FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
-import { installPreviewText } from '#cli/output/install-text.ts';
+import { installPreviewText } from '#cli/output/install/install-text.ts';
 import { presentResult } from '#cli/output/present.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 

@@ -18,7 +18,7 @@ import {
 } from '#cli/args/flags.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
-import { installPreviewText } from '#cli/output/install-text.ts';
+import { installPreviewText } from '#cli/output/install/install-text.ts';
 import { presentResult, printPreview } from '#cli/output/present.ts';
 import { decodeText } from '#core/text/decode-text.ts';
 import { runExport } from './install-export.ts';

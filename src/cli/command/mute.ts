@@ -6,8 +6,8 @@ import { referencesOf } from '#cli/args/object-argument.ts';
 import { callOf, withDefaultState } from '#cli/args/options.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import { presentResult } from '#cli/output/present.ts';
+import { dryRunText } from '#cli/output/schedules/suspension-text.ts';
 import { SCHEDULE_ARGUMENTS, SELECT_ALL_FLAGS, SUSPENSION_EXIT_CODES, subjectsOf } from '#cli/suspension.ts';
-import { dryRunText } from '#render/manual/suspension-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 
 /** A bare number would mean seconds, and end the mute before anyone notices. */

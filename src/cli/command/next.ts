@@ -8,8 +8,8 @@ import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf, manifestsOf, optionsOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
+import { expressionSlotsText, nextSlotsText } from '#cli/output/explain/explanation/next-text.ts';
 import { present, printList } from '#cli/output/present.ts';
-import { expressionSlotsText, nextSlotsText } from '#explain/render/explanation/next-text.ts';
 import { scheduleWords } from '#render/text/schedule-words.ts';
 
 const FLAGS = {

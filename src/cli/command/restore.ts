@@ -19,8 +19,8 @@ import { callOf, toDate, withDefaultState } from '#cli/args/options.ts';
 import { readPastTime } from '#cli/args/times.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
+import { restorePreviewText, restoreResultText } from '#cli/output/backups/restore-text.ts';
 import { presentResult, printPreview } from '#cli/output/present.ts';
-import { restorePreviewText, restoreResultText } from '#cli/output/restore-text.ts';
 import { printNotice } from '#cli/output/stderr.ts';
 import { plural } from '#core/text/plural.ts';
 

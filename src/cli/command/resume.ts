@@ -1,5 +1,7 @@
 import type { SuspendResult } from '#app/schedules/set-suspended.ts';
 import { defineCommand } from '#cli/define-command.ts';
+import { resumedText, resumePreviewText } from '#cli/output/schedules/suspension-text.ts';
+import { zoneOf } from '#cli/output/tick/plan-text.ts';
 import {
   changeSuspension,
   SCHEDULE_ARGUMENTS,
@@ -7,8 +9,6 @@ import {
   SUSPENSION_EXIT_CODES,
   SUSPENSION_FLAGS,
 } from '#cli/suspension.ts';
-import { resumedText, resumePreviewText } from '#render/manual/suspension-text.ts';
-import { zoneOf } from '#render/plan/plan-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 
 export const command = defineCommand({

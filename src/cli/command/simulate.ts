@@ -17,10 +17,10 @@ import { callOf, toDate } from '#cli/args/options.ts';
 import { parsePodRules } from '#cli/args/pod-rules.ts';
 import { type GivenTime, looksLikeTime, readAnyTime } from '#cli/args/times.ts';
 import { type Context, defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
+import { simulationText } from '#cli/output/explain/simulation/simulation-text.ts';
 import { presentResult } from '#cli/output/present.ts';
 import { startProgress } from '#cli/output/progress.ts';
 import { DAY } from '#core/time/units.ts';
-import { simulationText } from '#explain/render/simulation/simulation-text.ts';
 
 /** The value of --from: a start time or a capture file. */
 function readStart(text: string): GivenTime | string {

@@ -12,8 +12,8 @@ import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf } from '#cli/args/options.ts';
 import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
+import { statusMarkdown, statusText } from '#cli/output/health/status-table.ts';
 import { present, printList } from '#cli/output/present.ts';
-import { statusMarkdown, statusText } from '#health/render/status/status-table.ts';
 import { isUnhealthy } from '#health/status/health.ts';
 import { type HealthReport, scheduleDocuments, toStatusDocument } from '#health/status/status-document.ts';
 import { jsonPieces } from '#render/text/json.ts';
@@ -71,7 +71,7 @@ With -f, add --state to include the status and runs that reconcile recorded.`,
       const shown = result.expectsHistory ? result : { ...result, history: undefined };
       if (output === 'markdown') io.stdout.write(statusMarkdown(shown));
       else if (output === 'html')
-        io.stdout.write((await import('#explain/render/timeline/status-html.ts')).statusHtml(shown));
+        io.stdout.write((await import('#cli/output/explain/timeline/status-html.ts')).statusHtml(shown));
       else if (output === 'json') await printJson(io, result);
       else
         await printList(io, { ...flags, output }, result, result.rows, (style) => statusText(shown, style));

@@ -1,4 +1,5 @@
 import { defineCommand } from '#cli/define-command.ts';
+import { suspendedText } from '#cli/output/schedules/suspension-text.ts';
 import {
   changeSuspension,
   SCHEDULE_ARGUMENTS,
@@ -6,7 +7,6 @@ import {
   SELECTION_HELP,
   SUSPENSION_EXIT_CODES,
 } from '#cli/suspension.ts';
-import { suspendedText } from '#render/manual/suspension-text.ts';
 
 export const command = defineCommand({
   brief: 'Suspend schedules',

@@ -13,10 +13,10 @@ import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf, toDate } from '#cli/args/options.ts';
 import { readPastTime } from '#cli/args/times.ts';
 import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
+import { timelineText } from '#cli/output/explain/timeline/timeline-text.ts';
 import { present } from '#cli/output/present.ts';
 import type { Renderers } from '#cli/output/reports.ts';
 import { textOptions } from '#cli/output/style.ts';
-import { timelineText } from '#explain/render/timeline/timeline-text.ts';
 import { toJson } from '#render/text/json.ts';
 
 /** The window is limited because the calendar has one column per day. */
@@ -78,9 +78,12 @@ With -f, add --state to include the status and runs that reconcile recorded.`,
       const renderers: Renderers<typeof flags.output> = {
         text: () => timelineText(result.timeline, style),
         svg: async () =>
-          (await import('#explain/render/timeline/timeline-svg.ts')).timelineSvg(result.timeline, style),
+          (await import('#cli/output/explain/timeline/timeline-svg.ts')).timelineSvg(result.timeline, style),
         html: async () =>
-          (await import('#explain/render/timeline/timeline-html.ts')).timelineHtml(result.timeline, style),
+          (await import('#cli/output/explain/timeline/timeline-html.ts')).timelineHtml(
+            result.timeline,
+            style,
+          ),
         json: () => toJson(result.document()),
       };
       io.stdout.write(await renderers[flags.output]());

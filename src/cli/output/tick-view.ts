@@ -11,12 +11,12 @@ import { countApplied } from '#core/change/applied-document.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import { type Shard, shardText } from '#core/reconcile/shard.ts';
 import { plural } from '#core/text/plural.ts';
-import { type ApplyTextOptions, applyReportText, SERVER_DRY_RUN_FOOTER } from '#render/plan/apply-text.ts';
-import { lagText } from '#render/plan/lag-text.ts';
-import { type PlanTextOptions, type PlanView, planText } from '#render/plan/plan-text.ts';
-import { quietText } from '#render/plan/quiet-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { present, printResult } from './present.ts';
+import { type ApplyTextOptions, applyReportText, SERVER_DRY_RUN_FOOTER } from './tick/apply-text.ts';
+import { lagText } from './tick/lag-text.ts';
+import { type PlanTextOptions, type PlanView, planText } from './tick/plan-text.ts';
+import { quietText } from './tick/quiet-text.ts';
 
 type TickTextOptions = PlanTextOptions &
   ApplyTextOptions & {

@@ -1,8 +1,8 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
+import { styleOfMark } from '#cli/output/explain/timeline/mark-text.ts';
+import { timelineHtml } from '#cli/output/explain/timeline/timeline-html.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { styleOfMark } from '#explain/render/timeline/mark-text.ts';
-import { timelineHtml } from '#explain/render/timeline/timeline-html.ts';
 import { statusJsonSchema } from '#health/status/status-schema.ts';
 import { backupClass } from '#test/backups/driver/support/given.ts';
 import { schedule, snapshot, policy as snapshotPolicy } from '#test/schedules/snapshot-schedule/world.ts';

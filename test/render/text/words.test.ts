@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { conditionLines } from '#cli/output/tick/diff-text.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { listed, plural } from '#core/text/plural.ts';
 import { instant } from '#core/time/instant.ts';
 import { distanceText, spanText } from '#core/time/span-text.ts';
 import { openZone } from '#core/time/zone.ts';
-import { conditionLines } from '#render/plan/diff-text.ts';
 import { momentText } from '#render/text/moment-text.ts';
 import { cut, hanging, wrap } from '#render/text/wrap.ts';
 import { at } from '#test/support/given-tick.ts';
