@@ -1,23 +1,12 @@
-import { type AppliedBackfill, backfill } from '#app/schedules/backfill.ts';
+import { backfill } from '#app/schedules/backfill.ts';
 import { DEFAULT_WAIT } from '#cli/args/argv.ts';
 import { budgetFlags, optionalFlag, switchFlag, waitFlag, writeFlags } from '#cli/args/flags.ts';
 import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf, toDate, withDefaultState } from '#cli/args/options.ts';
 import { readPastTime } from '#cli/args/times.ts';
-import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import { followUp } from '#cli/output/follow-up.ts';
-import {
-  backfillSlotsText,
-  repeatFailuresText,
-  repeatSuccessesText,
-} from '#cli/output/health/backfill-slots-text.ts';
+import { defineCommand } from '#cli/define-command.ts';
 import { presentResult } from '#cli/output/present.ts';
-import { backfillText } from '#cli/output/schedules/backfill-text.ts';
-import { applyReportText, SERVER_DRY_RUN_FOOTER } from '#cli/output/tick/apply-text.ts';
-import { planText } from '#cli/output/tick/plan-text.ts';
-import { formatDuration } from '#core/time/duration.ts';
-import { formatInstant } from '#core/time/instant.ts';
-import type { TextOptions } from '#render/text/palette.ts';
+import { backfillResultText, continuationText } from '#cli/output/schedules/backfill-text.ts';
 
 const FLAGS = {
   from: {
@@ -42,7 +31,6 @@ const FLAGS = {
   },
   ...writeFlags,
 } as const;
-type Flags = Omit<FlagValues<typeof FLAGS>, 'from' | 'to'>;
 
 export const command = defineCommand({
   brief: 'Create runs for missed slots',
@@ -91,38 +79,7 @@ With -f, runs are written to the state directory (default: ./.minutehand).`,
       flags,
       filling,
       (result, { palette, width }) =>
-        resultText(flags, result, { palette, width }) + continuationText(given, name, result),
+        backfillResultText(flags, result, { palette, width }) + continuationText(given, name, result),
     );
   },
 });
-
-function resultText(
-  flags: Flags,
-  { planned, range, report, awaited, slotDetails, zone }: AppliedBackfill,
-  style: TextOptions,
-): string {
-  const dryRun = flags['dry-run'] === 'server';
-  const slots = backfillSlotsText(slotDetails, zone, style);
-  const summary =
-    slots +
-    backfillText(planned, range, awaited) +
-    repeatSuccessesText(slotDetails, flags.repeat === true) +
-    repeatFailuresText(slotDetails, flags.context);
-  const applied = report
-    ? applyReportText(report, { ...style, dryRun })
-    : 'This was a dry run: nothing was written.\n';
-  if (awaited) return report?.partial ? summary + applied : summary;
-  return `${planText(planned.reconciliation, style)}\n${summary}${applied}${dryRun ? SERVER_DRY_RUN_FOOTER : ''}`;
-}
-
-function continuationText(flags: Flags, name: string, { key, rest }: AppliedBackfill): string {
-  if (rest === undefined) return '';
-  const words = ['backfill', name, '--from', formatInstant(rest.from), '--to', formatInstant(rest.to)];
-  if (flags['max-creates'] !== undefined) words.push('--max-creates', String(flags['max-creates']));
-  if (flags.repeat) words.push('--repeat');
-  if (flags['despite-exclusion']) words.push('--despite-exclusion');
-  if (flags['despite-running']) words.push('--despite-running');
-  if (flags.wait !== undefined) words.push('--wait', formatDuration(flags.wait));
-  if (flags['dry-run'] !== undefined) words.push(`--dry-run=${flags['dry-run']}`);
-  return `To continue: ${followUp(words, { ...flags, namespace: key.namespace })}\n`;
-}

@@ -5,7 +5,7 @@
 
 import { sinkNames } from '#app/health/notify/delivery-text.ts';
 import { readBucket } from '#app/install/bucket.ts';
-import { type InstallDialog, type InstallDocument, install } from '#app/install/install.ts';
+import { type InstallDialog, install } from '#app/install/install.ts';
 import { parseSlackUrl } from '#app/install/slack-url.ts';
 import { readDuration, readNamespace, readText } from '#app/session/config/parsers.ts';
 import {
@@ -18,7 +18,7 @@ import {
 } from '#cli/args/flags.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
-import { installPreviewText } from '#cli/output/install/install-text.ts';
+import { installPreviewText, installResultText } from '#cli/output/install/install-text.ts';
 import { presentResult, printPreview } from '#cli/output/present.ts';
 import { decodeText } from '#core/text/decode-text.ts';
 import { runExport } from './install-export.ts';
@@ -96,18 +96,10 @@ export creates that file from --jobs-in and --bucket.`,
     const ports = { ...io, isStopped: interrupts.isStopped };
     const installing = install(ports, options, dialogOf(io, flags, interrupts));
     return presentResult(io, { output, 'no-color': noColor }, installing, ({ document }) =>
-      resultText(document()),
+      installResultText(document()),
     );
   },
 });
-
-function resultText({ dryRun, tick, testMessage }: InstallDocument): string {
-  if (dryRun) return 'Dry run: nothing was changed.\n';
-  const reached = testMessage?.sinks.filter(({ error }) => error === null) ?? [];
-  const ofTick = tick?.result === 'succeeded' ? 'A tick has succeeded.\n' : '';
-  const ofTest = reached.length > 0 ? `The test message was sent to ${sinkNames(reached)}.\n` : '';
-  return ofTick + ofTest;
-}
 
 const POD_LOGS_TEXT = `Alerts can quote the error from a failed job's log (health.podLogs). Minutehand's account
 can then read the log of every pod in the watched namespaces, and all sinks and the run

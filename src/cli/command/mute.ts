@@ -1,4 +1,4 @@
-import { type MuteDocument, mute } from '#app/schedules/mute.ts';
+import { mute } from '#app/schedules/mute.ts';
 import { readDuration } from '#app/session/config/parsers.ts';
 import { invalidOptions } from '#app/session/result.ts';
 import { optionalFlag } from '#cli/args/flags.ts';
@@ -6,9 +6,9 @@ import { referencesOf } from '#cli/args/object-argument.ts';
 import { callOf, withDefaultState } from '#cli/args/options.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import { presentResult } from '#cli/output/present.ts';
+import { muteText } from '#cli/output/schedules/mute-text.ts';
 import { dryRunText } from '#cli/output/schedules/suspension-text.ts';
 import { SCHEDULE_ARGUMENTS, SELECT_ALL_FLAGS, SUSPENSION_EXIT_CODES, subjectsOf } from '#cli/suspension.ts';
-import { objectText } from '#render/text/object-text.ts';
 
 /** A bare number would mean seconds, and end the mute before anyone notices. */
 function readMuteTime(text: string): number {
@@ -16,15 +16,6 @@ function readMuteTime(text: string): number {
   if (seconds > 0 && /^\s*\d+\s*$/.test(text))
     throw new Error(`has no unit: use ${text}m, ${text}h or ${text}d`);
   return seconds;
-}
-
-function muteText({ kind, namespace, name, mute, outcome }: MuteDocument): string {
-  const what = objectText({ group: '', kind, namespace: namespace ?? '', name });
-  if (mute === 'true') return `${what} stays muted without an end; to change that, name it.\n`;
-  const state = mute === null ? 'not muted' : `muted until ${mute}`;
-  if (outcome === 'unchanged') return `${what} is already ${state}: nothing was written.\n`;
-  if (outcome !== 'done') return `${what} would be ${mute === null ? 'unmuted' : state}.\n`;
-  return `${what} is ${mute === null ? 'no longer muted' : state}.\n`;
 }
 
 export const command = defineCommand({

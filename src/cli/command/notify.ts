@@ -1,5 +1,4 @@
 import { deliveryText } from '#app/health/notify/delivery-text.ts';
-import type { SummaryResult } from '#app/health/notify/send-summary.ts';
 import { type TestNotificationDocument, testSinks } from '#app/health/notify/send-test.ts';
 import { readDuration, readNamespace } from '#app/session/config/parsers.ts';
 import type { ExitCode } from '#app/session/exit-code.ts';
@@ -17,6 +16,7 @@ import { wordArgument } from '#cli/args/object-argument.ts';
 import { callOf, clusterOf, firstGiven } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
+import { summaryPreviewText } from '#cli/output/health/summary-text.ts';
 import { presentResult } from '#cli/output/present.ts';
 
 const ACTIONS = ['test', 'summary'];
@@ -38,11 +38,6 @@ const FLAGS = {
   ...outputFlags,
 } as const;
 type Flags = FlagValues<typeof FLAGS>;
-
-function previewText({ text, sinks }: SummaryResult): string {
-  if (sinks.length === 0) return `${text}\n`;
-  return sinks.map(({ name, type, text }) => `${name} (${type}):\n${text}\n`).join('\n');
-}
 
 export const command = defineCommand({
   brief: 'Send a test message or a weekly summary to the sinks',
@@ -81,7 +76,7 @@ async function runSummary(all: Flags, io: Io): Promise<ExitCode> {
   const { sendSummary } = await import('#app/health/notify/send-summary.ts');
   const call = callOf(io, flags, { sink, dryRun: isDryRun ? 'client' : undefined });
   return presentResult(io, flags, sendSummary(call), (result) =>
-    isDryRun ? previewText(result) : deliveryText(result.sinks),
+    isDryRun ? summaryPreviewText(result) : deliveryText(result.sinks),
   );
 }
 

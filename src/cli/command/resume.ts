@@ -1,7 +1,5 @@
-import type { SuspendResult } from '#app/schedules/set-suspended.ts';
 import { defineCommand } from '#cli/define-command.ts';
-import { resumedText, resumePreviewText } from '#cli/output/schedules/suspension-text.ts';
-import { zoneOf } from '#cli/output/tick/plan-text.ts';
+import { resumeResultText } from '#cli/output/schedules/suspension-text.ts';
 import {
   changeSuspension,
   SCHEDULE_ARGUMENTS,
@@ -9,7 +7,6 @@ import {
   SUSPENSION_EXIT_CODES,
   SUSPENSION_FLAGS,
 } from '#cli/suspension.ts';
-import type { TextOptions } from '#render/text/palette.ts';
 
 export const command = defineCommand({
   brief: 'Resume suspended schedules',
@@ -33,13 +30,5 @@ exists only in the state directory is updated there.`,
   exitCodes: SUSPENSION_EXIT_CODES,
   flags: SUSPENSION_FLAGS,
   positional: SCHEDULE_ARGUMENTS,
-  run: (flags, io, args) => changeSuspension(flags, io, args, { suspended: false, text: resultText }),
+  run: (flags, io, args) => changeSuspension(flags, io, args, { suspended: false, text: resumeResultText }),
 });
-
-function resultText({ schedule, document, effect }: SuspendResult, style: TextOptions): string {
-  const result = resumedText(schedule.changes.key, document().outcome, document());
-  const [changes] = effect?.changeSet.schedules ?? [];
-  if (effect === undefined || changes === undefined) return result;
-  const view = { now: effect.changeSet.now, zone: zoneOf(effect, changes) };
-  return result + resumePreviewText(changes, view, style, document().outcome === 'done');
-}

@@ -1,8 +1,8 @@
-import { type RunResult, runSchedule } from '#app/schedules/run.ts';
+import { runSchedule } from '#app/schedules/run.ts';
 import { runSchedules } from '#app/schedules/run-many.ts';
 import { readText } from '#app/session/config/parsers.ts';
 import type { ExitCode } from '#app/session/exit-code.ts';
-import { invalidOptions, type UseCaseResult } from '#app/session/result.ts';
+import { invalidOptions } from '#app/session/result.ts';
 import { matchesType } from '#app/tick/select/object-ref.ts';
 import { RESTORE_JOB } from '#backups/api/resources.ts';
 import {
@@ -22,16 +22,9 @@ import { callOf, firstGiven, withDefaultState } from '#cli/args/options.ts';
 import { RESTORE_HINT } from '#cli/args/usage-text.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
-import { followUp } from '#cli/output/follow-up.ts';
 import { logWriter } from '#cli/output/log-lines.ts';
 import { presentResult } from '#cli/output/present.ts';
-import { keyOf } from '#core/object/key.ts';
-import type { KubeObject } from '#core/object/object.ts';
-import { textMember } from '#core/object/value-at.ts';
-import { listed } from '#core/text/plural.ts';
-import { escapeText } from '#render/text/escape-text.ts';
-import { objectText } from '#render/text/object-text.ts';
-import { toYaml } from '#render/text/yaml.ts';
+import { runText } from '#cli/output/schedules/run-text.ts';
 
 const FLAGS = {
   env: {
@@ -91,32 +84,6 @@ searched, and a name with several matches is an error.`,
   run,
 });
 
-/** A dry run prints the objects, because they are not stored anywhere. */
-function createdText(
-  flags: Flags,
-  objects: readonly KubeObject[],
-  { document }: UseCaseResult,
-  explainRef: string,
-): string {
-  const names = listed(objects.map((object) => objectText(keyOf(object))));
-  const [was, it] = objects.length === 1 ? ['was', 'it'] : ['were', 'them'];
-  const dryRun = flags['dry-run'];
-  if (dryRun === undefined)
-    return `${names} ${was} created. To follow ${it}: ${followUp(['explain', explainRef], flags)}\n`;
-  const outcome =
-    dryRun === 'client'
-      ? 'would be created; nothing was written'
-      : `${was} checked by the server; nothing was stored`;
-  return `${names} ${outcome}.\n\n${toYaml(document())}`;
-}
-
-function awaitedText(flags: Flags, object: KubeObject, phase: string, explainRef: string): string {
-  const message = textMember(object.status, 'message');
-  const outcome = phase === 'succeeded' || phase === 'failed' ? phase : 'is not finished, and continues';
-  const more = phase === 'succeeded' ? '' : `For details: ${followUp(['explain', explainRef], flags)}\n`;
-  return `${objectText(keyOf(object))} ${outcome}${message ? `: ${escapeText(message)}` : '.'}\n${more}`;
-}
-
 function run(given: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
   const flags = withDefaultState(given);
   const options = { despiteRunning: flags['despite-running'], waitSeconds: flags.wait };
@@ -139,12 +106,4 @@ function run(given: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
   return presentResult(io, flags, runSchedules(callOf(io, flags, options), names), ({ results }) =>
     results.map((one) => runText(flags, one)).join(''),
   );
-}
-
-function runText(flags: Flags, result: RunResult): string {
-  const { resource, phaseOf } = result.entry.kind;
-  const ref = `${resource.singular}/${result.entry.schedule.object.metadata.name}`;
-  return flags.wait === undefined && !flags.follow
-    ? createdText(flags, result.created, result, ref)
-    : result.created.map((one) => awaitedText(flags, one, phaseOf(one), ref)).join('');
 }

@@ -1,4 +1,4 @@
-import { type ValidateDocument, validate } from '#app/review/validate/validate.ts';
+import { validate } from '#app/review/validate/validate.ts';
 import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/session/exit-code.ts';
 import { invalidOptions } from '#app/session/result.ts';
 import {
@@ -18,14 +18,13 @@ import type { Io } from '#cli/io.ts';
 import { findingRenderers, workspacePrefix } from '#cli/output/finding-reports.ts';
 import { documentRenderers } from '#cli/output/present.ts';
 import { writeReports } from '#cli/output/reports.ts';
+import { closingText } from '#cli/output/review/validate-text.ts';
 import { sourceLines } from '#cli/output/source-lines.ts';
 import { printProblems } from '#cli/output/stderr.ts';
 import { textOptions } from '#cli/output/style.ts';
-import { plural } from '#core/text/plural.ts';
 import { openRulesText } from '#render/diagnostics/admission-text.ts';
 import { diagnosticsText } from '#render/diagnostics/diagnostic-text.ts';
 import { repositoryPaths, withRelativePaths } from '#render/diagnostics/repository-path.ts';
-import { escapeText } from '#render/text/escape-text.ts';
 import { DEFAULT_TEXT } from '#render/text/palette.ts';
 
 type ValidateFormat = OutputFormat | FindingFormat;
@@ -69,19 +68,6 @@ server, such as those about the requesting user, are listed as not evaluated.`,
   flags: FLAGS,
   run,
 });
-
-function closingText({ objects, schedules, others }: ValidateDocument): string {
-  if (objects === 0) return 'Nothing was checked: the input has no readable objects.\n';
-  const counts = others.map(
-    ({ apiVersion, kind, count }) => `${escapeText(`${kind} (${apiVersion})`)} ${count}`,
-  );
-  const unknown = others.reduce((sum, { count }) => sum + count, 0);
-  const note =
-    unknown === 0
-      ? ''
-      : `; ${plural(unknown, 'object')} of other kinds (metadata only): ${counts.join(', ')}`;
-  return `Checked ${plural(schedules, 'schedule')} in ${plural(objects, 'object')}${note}.\n`;
-}
 
 async function run(flags: Flags, io: Io): Promise<ExitCode> {
   const source = manifestsOf(flags);

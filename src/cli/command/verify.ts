@@ -1,7 +1,5 @@
 import { parseTestSubject, verifyBackup } from '#app/backups/verify.ts';
-import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import {
-  type CommonFlags,
   clusterFlags,
   dryRunFlag,
   inputFlags,
@@ -14,10 +12,8 @@ import {
 import { referenceOf, wordArgument } from '#cli/args/object-argument.ts';
 import { callOf, withDefaultState } from '#cli/args/options.ts';
 import { defineCommand } from '#cli/define-command.ts';
-import { followUp } from '#cli/output/follow-up.ts';
+import { testOutcomeText } from '#cli/output/backups/verify-text.ts';
 import { presentResult } from '#cli/output/present.ts';
-import { spanText } from '#core/time/span-text.ts';
-import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 
 export const command = defineCommand({
@@ -61,17 +57,7 @@ With --wait, the command starts extra ticks, if you may create Jobs in Minutehan
       io,
       flags,
       verifying,
-      ({ backup }) => `The restore test of ${objectText(backup.key)} ${outcomeText(backup, flags)}\n`,
+      ({ backup }) => `The restore test of ${objectText(backup.key)} ${testOutcomeText(backup, flags)}\n`,
     );
   },
 });
-
-function outcomeText({ key, verification, verifyingSince }: RestorePoint, flags: CommonFlags): string {
-  if (flags['dry-run'] !== undefined) return 'would be requested; nothing was stored.';
-  if (verifyingSince !== undefined || verification === undefined)
-    return `was requested and has no result yet. To follow it: ${followUp(['explain', `backup/${key.name}`], flags)}`;
-  const { result, restoreSeconds = 0, message = '' } = verification;
-  if (result !== 'Passed') return `failed: ${escapeText(message)}`;
-  const warning = message && ` Warning: ${escapeText(message)}`;
-  return `passed. The restore took ${spanText(restoreSeconds)}.${warning}`;
-}

@@ -1,6 +1,7 @@
 /** Formats the preview of `install`: what the release will do, and what it did before. */
 
-import type { InstallPreview } from '#app/install/install.ts';
+import { sinkNames } from '#app/health/notify/delivery-text.ts';
+import type { InstallDocument, InstallPreview } from '#app/install/install.ts';
 import type { Namespaces } from '#app/install/manifest.ts';
 import type { AlertSummary, ReleaseSummary } from '#app/install/summary.ts';
 import { spanText } from '#core/time/span-text.ts';
@@ -119,4 +120,12 @@ export function installPreviewText(preview: Change): string {
   if (endsTrial)
     lines.push('', 'This ends the trial, so stop its loop. Retention then deletes expired Backups.');
   return `${lines.map(escapeText).join('\n')}\n\n`;
+}
+
+export function installResultText({ dryRun, tick, testMessage }: InstallDocument): string {
+  if (dryRun) return 'Dry run: nothing was changed.\n';
+  const reached = testMessage?.sinks.filter(({ error }) => error === null) ?? [];
+  const ofTick = tick?.result === 'succeeded' ? 'A tick has succeeded.\n' : '';
+  const ofTest = reached.length > 0 ? `The test message was sent to ${sinkNames(reached)}.\n` : '';
+  return ofTick + ofTest;
 }

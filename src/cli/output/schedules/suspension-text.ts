@@ -1,4 +1,6 @@
+import type { SuspendResult } from '#app/schedules/set-suspended.ts';
 import { isIdle } from '#cli/output/tick/idle-text.ts';
+import { zoneOf } from '#cli/output/tick/plan-text.ts';
 import { scheduleText } from '#cli/output/tick/schedule-text.ts';
 import { nextSlotOf, nextText, type VerdictView } from '#cli/output/tick/verdict-text.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
@@ -78,4 +80,12 @@ export function resumedText(key: ObjectKey, outcome: SuspensionOutcome, { undone
 /** Follows the texts of all schedules. It is empty unless the command was a dry run. */
 export function dryRunText(outcomes: readonly SuspensionOutcome[]): string {
   return [...new Set(outcomes)].map((outcome) => DRY[outcome]).join('');
+}
+
+export function resumeResultText({ schedule, document, effect }: SuspendResult, style: TextOptions): string {
+  const result = resumedText(schedule.changes.key, document().outcome, document());
+  const [changes] = effect?.changeSet.schedules ?? [];
+  if (effect === undefined || changes === undefined) return result;
+  const view = { now: effect.changeSet.now, zone: zoneOf(effect, changes) };
+  return result + resumePreviewText(changes, view, style, document().outcome === 'done');
 }
