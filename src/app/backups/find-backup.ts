@@ -1,3 +1,5 @@
+/** Finds the Backup that a command names, and checks that the driver can work on it. */
+
 import { objectsIn } from '#app/session/load/list.ts';
 import type { Session } from '#app/session/load/session.ts';
 import type { OpenedStore } from '#app/session/ports.ts';

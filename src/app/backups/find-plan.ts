@@ -1,3 +1,5 @@
+/** Finds the Plan that a command about Backups names. */
+
 import type { Session } from '#app/session/load/session.ts';
 import { didYouMean, MinutehandError } from '#app/session/result.ts';
 import { checkContextNamespace, preferContextNamespace } from '#app/tick/select/context-namespace.ts';

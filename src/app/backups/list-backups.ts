@@ -1,3 +1,5 @@
+/** The use case of `get backups`. */
+
 import { type ShownBackup, toBackupDocument, withVerdicts } from '#app/health/status/backup-verdicts.ts';
 import { hasGaps, listTypes, objectsIn } from '#app/session/load/list.ts';
 import { type Call, withSession } from '#app/session/load/session.ts';

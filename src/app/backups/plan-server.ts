@@ -1,3 +1,5 @@
+/** Reads which database server a Plan's next backup would use. */
+
 import type { Session } from '#app/session/load/session.ts';
 import { referred } from '#app/tick/read-for-drivers.ts';
 import type { Parameters } from '#backups/api/parameters.ts';

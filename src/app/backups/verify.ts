@@ -1,3 +1,5 @@
+/** The use case of `verify`: requests a restore test, and waits for it. */
+
 import { assertCanWait, awaitObjects, type WaitOptions } from '#app/health/status/wait.ts';
 import { type Call, prepareStore, type Session, withSession } from '#app/session/load/session.ts';
 import type { Optional, WriteOptions } from '#app/session/options.ts';

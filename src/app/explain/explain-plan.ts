@@ -1,3 +1,5 @@
+/** The part of `explain` that describes a Plan. */
+
 import { readServiceName } from '#app/backups/plan-server.ts';
 import { type ShownBackup, withVerdicts } from '#app/health/status/backup-verdicts.ts';
 import type { Session } from '#app/session/load/session.ts';

@@ -1,3 +1,5 @@
+/** The use case of `explain`. */
+
 import { loadTemplatesFor } from '#app/health/next-run/templates.ts';
 import {
   type ShownBackup,

@@ -1,3 +1,5 @@
+/** The use case of `next`: forecasts the upcoming slots. */
+
 import { readSettings } from '#app/session/config/settings.ts';
 import type { Input } from '#app/session/load/input.ts';
 import type { RepositorySource } from '#app/session/load/manifest-source.ts';

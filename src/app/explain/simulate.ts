@@ -1,3 +1,5 @@
+/** The use case of `simulate`. */
+
 import type { Call } from '#app/session/load/session.ts';
 import type { CommonOptions, Optional } from '#app/session/options.ts';
 import type { Registry } from '#app/session/ports.ts';

@@ -1,3 +1,5 @@
+/** The use case of `timeline`. */
+
 import { readEvents, readHealth } from '#app/health/status/read-health.ts';
 import type { Call } from '#app/session/load/session.ts';
 import { type CommonOptions, type Optional, toInstant } from '#app/session/options.ts';

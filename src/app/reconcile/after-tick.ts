@@ -1,3 +1,5 @@
+/** What `reconcile` does after its writes: health, the run history and alerts. */
+
 import type { NotifyRequest, NotifyResult } from '#app/health/notify/notify.ts';
 import type { LeaseName } from '#app/session/config/parsers.ts';
 import { openHistory, type StoredHistory } from '#app/session/history/open-history.ts';

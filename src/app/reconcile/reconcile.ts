@@ -1,3 +1,5 @@
+/** The use case of `reconcile`: runs one tick under the Lease. */
+
 import type { SinkPorts, TickObserver } from '#app/health/sinks/sink.ts';
 import type { Config } from '#app/session/config/config.ts';
 import { DEFAULT_LEASE, type LeaseName, type REJECTED_WRITES } from '#app/session/config/parsers.ts';

@@ -1,3 +1,5 @@
+/** Runs the passes of `reconcile` in order. */
+
 import { prepareStore, type Session } from '#app/session/load/session.ts';
 import type { Optional } from '#app/session/options.ts';
 import { assertClockIsNotAhead, warnIfTimeIsAhead } from '#app/tick/clock-check.ts';

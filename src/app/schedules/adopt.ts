@@ -1,3 +1,5 @@
+/** The use case of `adopt`. */
+
 import { type Call, prepareStore, type Session } from '#app/session/load/session.ts';
 import type { Optional, WriteOptions } from '#app/session/options.ts';
 import { invalidOptions, MinutehandError, notice, type UseCaseResult } from '#app/session/result.ts';

@@ -1,3 +1,5 @@
+/** The use case of `backfill`. */
+
 import { announceNotices, assertCanWait, type WaitOptions } from '#app/health/status/wait.ts';
 import { withStoredHistory } from '#app/session/history/command-history.ts';
 import type { Call, Loaded } from '#app/session/load/session.ts';

@@ -1,3 +1,5 @@
+/** Keeps `run` and `backfill` from starting a schedule that the installed ticks do not read. */
+
 import { isSelected } from '#app/session/load/select.ts';
 import type { Loaded } from '#app/session/load/session.ts';
 import { rejected } from '#app/session/result.ts';

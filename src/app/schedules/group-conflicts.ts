@@ -1,3 +1,5 @@
+/** Keeps a manual run from starting while its concurrency group is busy. */
+
 import { MinutehandError } from '#app/session/result.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { kindAndName } from '#core/group/group.ts';

@@ -1,3 +1,5 @@
+/** Keeps a manual run or restore from overlapping with other work on its application. */
+
 import { objectsIn } from '#app/session/load/list.ts';
 import type { OpenedStore } from '#app/session/ports.ts';
 import { MinutehandError } from '#app/session/result.ts';

@@ -1,3 +1,5 @@
+/** The use case of `run`, for several schedules. */
+
 import { assertCanWait, type WaitOptions } from '#app/health/status/wait.ts';
 import type { Call } from '#app/session/load/session.ts';
 import { MinutehandError, notice, type UseCaseResult } from '#app/session/result.ts';

@@ -1,3 +1,5 @@
+/** The use case of `run`: starts a schedule now. */
+
 import type { LogOptions } from '#app/health/logs/log-printer.ts';
 import { showRunLog } from '#app/health/logs/run-log.ts';
 import { readNextRuns } from '#app/health/next-run/read-next-runs.ts';

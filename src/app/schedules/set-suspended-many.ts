@@ -1,3 +1,5 @@
+/** The use cases of `suspend` and `resume`, for several schedules. */
+
 import type { Call } from '#app/session/load/session.ts';
 import { type Notice, notice, type UseCaseResult } from '#app/session/result.ts';
 import { storedSchedule } from '#app/tick/select/find-schedule.ts';

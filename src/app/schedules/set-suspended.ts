@@ -1,3 +1,5 @@
+/** The use cases of `suspend` and `resume`, for one schedule. */
+
 import { type Call, prepareStore, type Session } from '#app/session/load/session.ts';
 import type { WriteOptions } from '#app/session/options.ts';
 import { MinutehandError, notice, rejected, type UseCaseResult } from '#app/session/result.ts';

@@ -1,3 +1,5 @@
+/** The flags that select a cluster. */
+
 import type { ClusterOptions } from './ports.ts';
 
 const OPTIONS = ['kubeconfig', 'context', 'cluster', 'user', 'as'] as const;

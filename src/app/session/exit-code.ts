@@ -1,3 +1,5 @@
+/** The exit codes that all commands share. */
+
 import type { ErrorCode, ResultStatus } from './result.ts';
 /** The exit codes of the commands. Sinks get that of a tick, also in the library. */
 export const EXIT = {

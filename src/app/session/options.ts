@@ -1,3 +1,5 @@
+/** The options that several use cases share. */
+
 import type { JsonObject } from '#core/object/object.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { invalidOptions } from './result.ts';

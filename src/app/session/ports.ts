@@ -1,3 +1,5 @@
+/** The ports through which every use case does its I/O. */
+
 import type { Driver, RenderedValue } from '#core/kind/driver.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import type { Precondition } from '#core/model/change.ts';

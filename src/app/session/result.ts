@@ -1,3 +1,5 @@
+/** The result, notices and errors that every use case returns. */
+
 import { type Diagnostic, isError, type Severity } from '#core/model/diagnostic.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { nearestName } from '#core/text/nearest-name.ts';

@@ -1,3 +1,5 @@
+/** Remembers the orders that a tick creates, for its follow-up decision. */
+
 import type { Driver } from '#core/kind/driver.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';

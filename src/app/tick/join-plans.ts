@@ -1,3 +1,5 @@
+/** Joins several decisions of ticks into one. */
+
 import type { ApplyReport } from '#core/change/applied.ts';
 import { type ChangeSet, countChanges } from '#core/change/change-set.ts';
 import { compareDiagnostics, type Diagnostic } from '#core/model/diagnostic.ts';

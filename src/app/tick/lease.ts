@@ -1,3 +1,5 @@
+/** The Lease that lets only one tick run at a time. */
+
 import type { LeaseName } from '#app/session/config/parsers.ts';
 import type { Session } from '#app/session/load/session.ts';
 import { MinutehandError, notice, type UseCaseResult } from '#app/session/result.ts';

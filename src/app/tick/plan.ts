@@ -1,3 +1,5 @@
+/** The use case of `plan`: decides a tick without applying it. */
+
 import { readShard } from '#app/session/config/parsers.ts';
 import { objectsIn } from '#app/session/load/list.ts';
 import { foundIn } from '#app/session/load/releases.ts';

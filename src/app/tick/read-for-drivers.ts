@@ -1,3 +1,5 @@
+/** The stage of a tick's read that serves the drivers. */
+
 import { objectsIn } from '#app/session/load/list.ts';
 import {
   type LabelledReference,

@@ -1,3 +1,5 @@
+/** The read mode for a decision that only health uses. */
+
 import type { StoredHistory } from '#app/session/history/open-history.ts';
 import {
   isTooLarge,

@@ -1,3 +1,5 @@
+/** The stage of a tick's read that lists the forecast-only kinds. */
+
 import { listTypes, type Reader } from '#app/session/load/list.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';

@@ -1,3 +1,5 @@
+/** Saves a tick from reading its schedules twice. */
+
 import { hasGaps, SMALL } from '#app/session/load/list.ts';
 import { listingOf, type Observed, typeId } from '#core/model/observed.ts';
 import { isPartialListing } from '#core/model/partial-listing.ts';

@@ -1,3 +1,5 @@
+/** The first two stages of a tick's read. */
+
 import { isTooLarge, listTypes, type Reader, SMALL } from '#app/session/load/list.ts';
 import type { ScheduleInput } from '#core/decide/draft.ts';
 import type { MemberLists } from '#core/group/members.ts';

@@ -1,3 +1,5 @@
+/** The use case of `delete`: removes Backups and their files in the storage. */
+
 import { type BackupSummary, summaryOf } from '#app/backups/restore/document.ts';
 import type { SinkPorts } from '#app/health/sinks/sink.ts';
 import { announceNotices } from '#app/health/status/wait.ts';

@@ -1,3 +1,5 @@
+/** Chooses the Backup that `download` fetches. */
+
 import { findReadyBackup } from '#app/backups/find-backup.ts';
 import { findPlan } from '#app/backups/find-plan.ts';
 import { type Selected, selectForPlan } from '#app/backups/restore/select.ts';

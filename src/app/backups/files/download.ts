@@ -1,3 +1,5 @@
+/** The use case of `download`: writes a Backup's dump to a local file. */
+
 import * as z from 'zod/mini';
 import {
   type BackupSummary,

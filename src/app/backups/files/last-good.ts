@@ -1,3 +1,5 @@
+/** Finds the last good Backups among those that `delete` would remove. */
+
 import { backupsIn, planNameOf } from '#backups/api/plan-backups.ts';
 import { PLAN } from '#backups/api/resources.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';

@@ -1,3 +1,5 @@
+/** Reads the passphrases with which `download` decrypts a Backup. */
+
 import { readSecret } from '#app/backups/import/destinations.ts';
 import type { Session } from '#app/session/load/session.ts';
 import { dnsSubdomainProblem } from '#kubernetes/api/metadata.ts';

@@ -1,3 +1,5 @@
+/** Builds the edited copies of Backups that `import` writes. */
+
 import type { KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 

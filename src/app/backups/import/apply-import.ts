@@ -1,3 +1,5 @@
+/** Makes the writes that `import` has decided on. */
+
 import type { Session } from '#app/session/load/session.ts';
 import { notice } from '#app/session/result.ts';
 import { EARLIER_BACKUPS_ANNOTATION, IMPORTED_ANNOTATION } from '#backups/api/annotations.ts';

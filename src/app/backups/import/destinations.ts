@@ -1,3 +1,5 @@
+/** Finds and lists the storage in which a Plan keeps its Backups. */
+
 import type { Environment } from '#app/health/sinks/sink.ts';
 import type { Session } from '#app/session/load/session.ts';
 import { resolveBackupClass } from '#backups/api/backup-class.ts';

@@ -1,3 +1,5 @@
+/** Previews what retention does to the Backups that `import` takes over. */
+
 import type { Session } from '#app/session/load/session.ts';
 import { STORAGE_CHECK_ANNOTATION } from '#backups/api/annotations.ts';
 import { restorePointOf } from '#backups/restore/restore-point.ts';

@@ -1,3 +1,5 @@
+/** Collects the storage directories that `import` searches for Backups. */
+
 import { isSelected } from '#app/session/load/select.ts';
 import type { Session } from '#app/session/load/session.ts';
 import { notice } from '#app/session/result.ts';

@@ -1,3 +1,5 @@
+/** The use case of `import backups`: recreates Backups from the storage. */
+
 import type { SinkPorts } from '#app/health/sinks/sink.ts';
 import { readNamespace } from '#app/session/config/parsers.ts';
 import { namespaceOf } from '#app/session/load/select.ts';

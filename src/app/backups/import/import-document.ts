@@ -1,3 +1,5 @@
+/** The result of `import backups`, as the JSON output has it. */
+
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import { isRecovered } from '#backups/storage/origin.ts';
 import { formatOrNull } from '#core/time/instant.ts';

@@ -1,3 +1,5 @@
+/** Imports the Backups of one namespace. */
+
 import type { SinkPorts } from '#app/health/sinks/sink.ts';
 import type { Session } from '#app/session/load/session.ts';
 import { MinutehandError, notice } from '#app/session/result.ts';

@@ -1,3 +1,5 @@
+/** The options of `import backups`. */
+
 import type { Optional, WriteOptions } from '#app/session/options.ts';
 
 export type ImportOptions = WriteOptions &

@@ -1,3 +1,5 @@
+/** Reads the complete lists that the commands about stored Backups need. */
+
 import { objectsIn } from '#app/session/load/list.ts';
 import type { Session } from '#app/session/load/session.ts';
 import { MinutehandError } from '#app/session/result.ts';

@@ -1,3 +1,5 @@
+/** Tells a recovery from other imports of Backups. */
+
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import { earlierBackupsOn } from '#backups/storage/earlier-backups.ts';
 import { isRecovered, wasTakenHere } from '#backups/storage/origin.ts';

@@ -1,3 +1,5 @@
+/** Chooses the imported Backups whose restore `import` suggests. */
+
 import { sameValue } from '#core/object/canonical.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { compareText } from '#core/object/key.ts';

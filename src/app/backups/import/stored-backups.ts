@@ -1,3 +1,5 @@
+/** Reads the Backups that the files of one storage directory describe. */
+
 import * as z from 'zod/mini';
 import {
   ACTIVE_LABEL,

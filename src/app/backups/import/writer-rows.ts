@@ -1,3 +1,5 @@
+/** Summarizes which clusters have written the Backups that `import` has found. */
+
 import { compareRestorePoints } from '#backups/restore/restore-point.ts';
 import { clashingBackups, concurrentWriters, NO_WRITER } from '#backups/storage/writers.ts';
 import { formatOrNull } from '#core/time/instant.ts';

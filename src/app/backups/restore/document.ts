@@ -1,3 +1,5 @@
+/** The result of `restore`, as the JSON output has it. */
+
 import type { Parameters } from '#backups/api/parameters.ts';
 import type { JudgedBackup } from '#backups/restore/restore-choice.ts';
 import type { RestoreOutcome } from '#backups/restore/restore-outcome.ts';

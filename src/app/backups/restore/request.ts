@@ -1,3 +1,5 @@
+/** Checks the options of `restore`, and builds the request for one Backup. */
+
 import { assertOverridable, type OverrideOptions, warnIfDriverIsDisabled } from '#app/backups/find-backup.ts';
 import { assertCanWait, type WaitOptions } from '#app/health/status/wait.ts';
 import type { RunOptions } from '#app/schedules/run.ts';

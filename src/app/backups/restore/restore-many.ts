@@ -1,3 +1,5 @@
+/** The use case of `restore`, for one application or several. */
+
 import { announceNotices } from '#app/health/status/wait.ts';
 import { clusterName } from '#app/session/load/cluster-name.ts';
 import { type Call, prepareStore, type Session } from '#app/session/load/session.ts';

@@ -1,3 +1,5 @@
+/** The library's `restore` of one Backup. */
+
 import { findReadyBackup } from '#app/backups/find-backup.ts';
 import { type Call, prepareStore, type Session } from '#app/session/load/session.ts';
 import { MinutehandError, notice, rejected, type UseCaseResult } from '#app/session/result.ts';

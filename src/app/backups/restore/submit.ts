@@ -1,3 +1,5 @@
+/** Creates the RestoreJob of `restore`, and waits for it. */
+
 import { awaitObjects } from '#app/health/status/wait.ts';
 import { assertNoConflictingOrder } from '#app/schedules/order-conflicts.ts';
 import { lookUp } from '#app/session/load/list.ts';

@@ -1,3 +1,5 @@
+/** Checks the application that `restore` would overwrite. */
+
 import { objectsIn } from '#app/session/load/list.ts';
 import type { Session } from '#app/session/load/session.ts';
 import { didYouMean, notice, rejected } from '#app/session/result.ts';

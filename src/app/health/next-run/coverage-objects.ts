@@ -1,3 +1,5 @@
+/** Lists the claims and workloads that the check of the next run shares with `coverage`. */
+
 import { listTypes } from '#app/session/load/list.ts';
 import { dataTypesOf } from '#core/kind/backup-rules.ts';
 import { PERSISTENT_VOLUME, STORAGE_CLASS } from '#core/kind/claim-storage.ts';

@@ -1,3 +1,5 @@
+/** Finds the references that may keep a schedule's next run from starting. */
+
 import { type AnyEntry, asDecidedEntry } from '#core/forecast/entries.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { StartProblem } from '#core/run/start-problem.ts';

@@ -1,3 +1,5 @@
+/** Loads what the check of a Plan's next run needs to render its Job. */
+
 import type { Driver } from '#core/kind/driver.ts';
 import { type OpenSchedule, rehearsingDriver } from '#health/next-run/next-run.ts';
 

@@ -1,3 +1,5 @@
+/** Delivers one notification to one sink. */
+
 import type { SinkPorts } from '#app/health/sinks/sink.ts';
 import type { SinkSettings } from '#app/session/config/config.ts';
 import { urlProblem } from '#app/session/config/parsers.ts';

@@ -1,3 +1,5 @@
+/** Sends the alerts that are due, and keeps their state. */
+
 import type { SinkSettings } from '#app/session/config/config.ts';
 import { type LeaseName, readReminder } from '#app/session/config/parsers.ts';
 import type { Session } from '#app/session/load/session.ts';

@@ -1,3 +1,5 @@
+/** Makes the HTTP request of a notification. */
+
 import type { SinkPorts } from '#app/health/sinks/sink.ts';
 import type { AlertEvent } from '#health/notify/event.ts';
 import type { SinkRequest } from '#health/render/notify/notification.ts';

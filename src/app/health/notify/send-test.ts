@@ -1,3 +1,5 @@
+/** The use case of `notify test`. */
+
 import type { SinkPorts } from '#app/health/sinks/sink.ts';
 import type { SinkSettings } from '#app/session/config/config.ts';
 import { readSettings } from '#app/session/config/settings.ts';

@@ -1,3 +1,5 @@
+/** Reads and writes the state of the alerts. */
+
 import * as z from 'zod/mini';
 import type { LeaseName } from '#app/session/config/parsers.ts';
 import { preconditionOf } from '#core/model/change.ts';

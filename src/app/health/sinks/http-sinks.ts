@@ -1,3 +1,5 @@
+/** The sinks that monitor the ticks: a heartbeat, a Pushgateway and OTLP. */
+
 import { urlProblem } from '#app/session/config/parsers.ts';
 import type { Optional } from '#app/session/options.ts';
 import { invalidOptions } from '#app/session/result.ts';

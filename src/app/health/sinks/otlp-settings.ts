@@ -1,3 +1,5 @@
+/** The settings of the sink for OTLP metrics. */
+
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { ResourceAttributes } from '#health/render/metrics/otlp.ts';
 import type { Environment } from './sink.ts';

@@ -1,3 +1,5 @@
+/** Reports a finished tick to the sinks for heartbeats and metrics. */
+
 import type { TelemetryOptions } from '#app/session/config/config.ts';
 import type { OpenedStore, Ports } from '#app/session/ports.ts';
 import type { PushReply, PushRequest } from '#core/model/push.ts';

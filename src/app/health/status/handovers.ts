@@ -1,3 +1,5 @@
+/** The use case of `get handovers`. */
+
 import { hasGaps, objectsIn } from '#app/session/load/list.ts';
 import { hasFilters, isSelected } from '#app/session/load/select.ts';
 import { type Call, withSession } from '#app/session/load/session.ts';

@@ -1,3 +1,5 @@
+/** Reads the pods, events and logs that explain the health of schedules. */
+
 import { type NextRunOptions, readNextRuns } from '#app/health/next-run/read-next-runs.ts';
 import { sharedSinkTest } from '#app/health/notify/routes.ts';
 import { installerIn } from '#app/session/load/install-advice.ts';

@@ -1,3 +1,5 @@
+/** The use case of `status`. */
+
 import { expectsHistory, historyState } from '#app/session/history/command-history.ts';
 import { installerIn } from '#app/session/load/install-advice.ts';
 import type { Call, Loaded } from '#app/session/load/session.ts';

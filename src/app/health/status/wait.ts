@@ -1,3 +1,5 @@
+/** Waits for a run or an order, and reports its progress and the cause of a failure. */
+
 import { objectsIn } from '#app/session/load/list.ts';
 import type { Call, Session } from '#app/session/load/session.ts';
 import type { Optional, WriteOptions } from '#app/session/options.ts';

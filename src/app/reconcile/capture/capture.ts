@@ -1,3 +1,5 @@
+/** The use case of `capture`. */
+
 import { withOptions } from '#app/session/config/overrides.ts';
 import { readSettings } from '#app/session/config/settings.ts';
 import { replayCapture } from '#app/session/load/open-capture.ts';

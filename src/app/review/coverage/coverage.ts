@@ -1,3 +1,5 @@
+/** The use case of `coverage`: which data has a backup. */
+
 import {
   fromCollected,
   kindsNeededForCoverage,

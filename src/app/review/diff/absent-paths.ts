@@ -1,3 +1,5 @@
+/** Handles the paths of `diff` that exist on only one side. */
+
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { missingPathDiagnostic } from '#source/files/file-diagnostics.ts';
 import { revisionOf, type SideInput, type SideSource } from './side.ts';

@@ -1,3 +1,5 @@
+/** Finds the referents whose change `diff` cannot fully evaluate. */
+
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyId, keyText } from '#core/object/key.ts';

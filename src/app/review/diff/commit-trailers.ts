@@ -1,3 +1,5 @@
+/** Reads the commit trailers that acknowledge the guards of `diff`. */
+
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { readTrailers, type Trailers } from '#review/diff/guards/trailers.ts';

@@ -1,3 +1,5 @@
+/** The part of `diff` that compares which data has a backup. */
+
 import {
   fromCollected,
   listCoverageObjects,

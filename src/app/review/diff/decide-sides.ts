@@ -1,3 +1,5 @@
+/** Decides a tick for the base and the head of `diff`. */
+
 import { judgeFinding } from '#app/health/next-run/reference-check.ts';
 import { isSelected, type Selection } from '#app/session/load/select.ts';
 import type { OpenedStore } from '#app/session/ports.ts';

@@ -1,3 +1,5 @@
+/** The use case of `diff`. */
+
 import { withObsoleteAsErrors } from '#app/session/config/unknown-kind.ts';
 import { comparedExportFindings } from '#app/session/load/export-findings.ts';
 import { type Input, NO_INPUT, readInput } from '#app/session/load/input.ts';

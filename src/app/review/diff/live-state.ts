@@ -1,3 +1,5 @@
+/** Gives the manifests of `diff` the state that they would have in the cluster. */
+
 import type { Input } from '#app/session/load/input.ts';
 import { typeId } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';

@@ -1,3 +1,5 @@
+/** The part of `diff` that predicts what Flux or Argo CD does with the merge. */
+
 import { problemDiagnostics } from '#app/review/validate/rendered-findings.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Manifest } from '#core/model/manifest.ts';

@@ -1,3 +1,5 @@
+/** The part of `diff` that finds the runs that could no longer start. */
+
 import { fromCollected } from '#app/health/next-run/coverage-objects.ts';
 import {
   declaredNextRuns,

@@ -1,3 +1,5 @@
+/** The notices of `diff` about its configuration and guards. */
+
 import { isConfigGiven } from '#app/session/config/settings.ts';
 import { sourceNotices } from '#app/session/load/installed-settings.ts';
 import { emptySelectionNotices, type Selection, unselectedCountText } from '#app/session/load/select.ts';

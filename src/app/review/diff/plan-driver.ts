@@ -1,3 +1,5 @@
+/** Tells `diff` which driver takes a Plan's backups. */
+
 import { resolveBackupClass } from '#backups/api/backup-class.ts';
 import { applicationIn } from '#backups/api/reference.ts';
 import { BACKUP_CLASS } from '#backups/api/resources.ts';

@@ -1,3 +1,5 @@
+/** Builds the sides of `diff --repo`. */
+
 import { serverChecks } from '#app/review/validate/rendered-findings.ts';
 import { misspelledKindDiagnostic } from '#app/session/config/unknown-kind.ts';
 import type { RenderedSource, RepositorySource } from '#app/session/load/manifest-source.ts';

@@ -1,3 +1,5 @@
+/** Checks the options of `diff`, and loads its inputs. */
+
 import { kindsNeededForCoverage } from '#app/health/next-run/coverage-objects.ts';
 import type { ValidateOptions } from '#app/review/validate/validate.ts';
 import { isConfigGiven, readSettings, type TickSettings } from '#app/session/config/settings.ts';

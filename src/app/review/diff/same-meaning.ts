@@ -1,3 +1,5 @@
+/** Keeps `diff` from reporting another spelling of a value as a change. */
+
 import { parseDuration, parseJitter } from '#core/time/duration.ts';
 import { parseInstant } from '#core/time/instant.ts';
 import { compareQuantity, parseQuantity } from '#kubernetes/api/quantity.ts';

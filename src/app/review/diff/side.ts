@@ -1,3 +1,5 @@
+/** One side of `diff`, and whether it was read completely. */
+
 import type { Input } from '#app/session/load/input.ts';
 import type { ManifestSource } from '#app/session/load/manifest-source.ts';
 import type { ClusterStoreRef } from '#app/session/load/session.ts';

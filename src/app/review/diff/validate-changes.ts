@@ -1,3 +1,5 @@
+/** The part of `diff` that validates the changed objects. */
+
 import { checkReferences, type ReferenceCheck } from '#app/health/next-run/reference-check.ts';
 import {
   buildCheckContext,

@@ -1,3 +1,5 @@
+/** The part of `validate` that evaluates CRD rules and admission policies. */
+
 import { type Diagnostic, type DiagnosticsByObject, isError } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyId, keyOf } from '#core/object/key.ts';

@@ -1,3 +1,5 @@
+/** The notes of `validate` on valid but risky settings. */
+
 import { hashNamespaceNotes } from '#core/checks/hash-namespace.ts';
 import { compileSchedule } from '#core/decide/decide.ts';
 import { type CompiledTrigger, triggerDstNotes } from '#core/forecast/triggers.ts';

@@ -1,3 +1,5 @@
+/** The part of `validate` that checks the objects that a backup needs. */
+
 import type { ReferenceCheck } from '#app/health/next-run/reference-check.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { allObjects } from '#core/model/observed.ts';

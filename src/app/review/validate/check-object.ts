@@ -1,3 +1,5 @@
+/** Validates one object, or one update of it. */
+
 import { judgeFinding, type ReferenceCheck } from '#app/health/next-run/reference-check.ts';
 import { positionOfKey } from '#app/session/config/key-place.ts';
 import type { TickSettings } from '#app/session/config/settings.ts';

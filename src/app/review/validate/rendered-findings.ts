@@ -1,3 +1,5 @@
+/** Validates the objects that a repository renders. */
+
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyId } from '#core/object/key.ts';
 import { checkCustomResource } from '#kubernetes/admission/custom-resource.ts';

@@ -1,3 +1,5 @@
+/** The use case of `validate`. */
+
 import { fromCollected, kindsNeededForCoverage } from '#app/health/next-run/coverage-objects.ts';
 import {
   declaredNextRuns,

@@ -1,3 +1,5 @@
+/** Makes the writes of `adopt --reset-anchor`. */
+
 import type { OpenedStore } from '#app/session/ports.ts';
 import { type Precondition, preconditionOf } from '#core/model/change.ts';
 import { keyOf } from '#core/object/key.ts';

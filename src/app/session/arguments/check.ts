@@ -1,3 +1,5 @@
+/** Checks the arguments of a library call. */
+
 import * as z from 'zod/mini';
 import { toDotPath } from 'zod/v4/core';
 import { didYouMean, invalidOptions, type Notice, notice } from '#app/session/result.ts';

@@ -1,3 +1,5 @@
+/** The schemas of the library's arguments. */
+
 import * as z from 'zod/mini';
 import { REJECTED_WRITES } from '#app/session/config/parsers.ts';
 import { isObject } from '#core/object/canonical.ts';

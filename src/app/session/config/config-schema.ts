@@ -1,3 +1,5 @@
+/** The settings of the configuration file, and their valid values. */
+
 import * as z from 'zod/mini';
 import type { Registry } from '#app/session/ports.ts';
 import { typeId } from '#core/model/observed.ts';

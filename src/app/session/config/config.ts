@@ -1,3 +1,5 @@
+/** Parses the configuration file. */
+
 import * as z from 'zod/mini';
 import type { Registry } from '#app/session/ports.ts';
 import { compareDiagnostics, type Diagnostic, isError } from '#core/model/diagnostic.ts';

@@ -1,3 +1,5 @@
+/** Locates a key in a file that was loaded, for a diagnostic. */
+
 import type { FieldPath, Place } from '#core/object/object.ts';
 
 /** A key that no manifest contains. */

@@ -1,3 +1,5 @@
+/** Lets flags and options override the configuration. */
+
 import { parseArgs } from 'node:util';
 import type { CommonOptions } from '#app/session/options.ts';
 import { isObject } from '#core/object/canonical.ts';

@@ -1,3 +1,5 @@
+/** Parses the values that flags and the configuration share. */
+
 import type { Shard } from '#core/reconcile/shard.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { DAY } from '#core/time/units.ts';

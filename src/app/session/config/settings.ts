@@ -1,3 +1,5 @@
+/** Loads the configuration of a call. */
+
 import { type CommonOptions, checkNumbers } from '#app/session/options.ts';
 import type { Ports, Registry } from '#app/session/ports.ts';
 import { diagnosticError, MinutehandError } from '#app/session/result.ts';

@@ -1,3 +1,5 @@
+/** Reports the loaded manifests whose kind or version seems to be a mistake. */
+
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { guessIntendedType } from '#core/object/intended-type.ts';
 import { keyOf } from '#core/object/key.ts';

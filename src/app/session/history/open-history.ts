@@ -1,3 +1,5 @@
+/** Loads the stored run history from its Leases. */
+
 import type { LeaseName } from '#app/session/config/parsers.ts';
 import { incompleteReason } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';

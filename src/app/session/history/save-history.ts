@@ -1,3 +1,5 @@
+/** Saves the run history in its Leases. */
+
 import { preconditionOf } from '#core/model/change.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyIn } from '#core/object/key.ts';

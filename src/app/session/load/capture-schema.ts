@@ -1,3 +1,5 @@
+/** The schema against which a capture is checked when it is loaded. */
+
 import * as z from 'zod/mini';
 import { CAPTURE_ORIGINS } from '#core/capture/capture.ts';
 import { type DiagnosticCode, SEVERITIES } from '#core/model/diagnostic.ts';

@@ -1,3 +1,5 @@
+/** Finds the installation in a cluster, whose configuration a command then uses. */
+
 import type { OpenedStore, Registry } from '#app/session/ports.ts';
 import { type Listing, objectsIfRead } from '#core/model/observed.ts';
 import { keyIn } from '#core/object/key.ts';

@@ -1,3 +1,5 @@
+/** Names the cluster that a session has opened. */
+
 import type { OpenedStore } from '#app/session/ports.ts';
 import type { Session } from './session.ts';
 

@@ -1,3 +1,5 @@
+/** Loads the manifests that a call names. */
+
 import { misspelledKindDiagnostic, obsoleteVersionDiagnostic } from '#app/session/config/unknown-kind.ts';
 import type { Ports } from '#app/session/ports.ts';
 import { type EnabledKinds, knownTypes, typesOf } from '#core/kind/types-of.ts';

@@ -1,3 +1,5 @@
+/** Lists and looks up objects in a session's store. */
+
 import type { Lookup } from '#core/kind/driver.ts';
 import { incompleteReason, type Listing, type Observed, TOO_LARGE, typeId } from '#core/model/observed.ts';
 import { distinctBy } from '#core/object/distinct.ts';

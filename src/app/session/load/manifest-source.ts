@@ -1,3 +1,5 @@
+/** Loads manifests from files, a kustomization or a Git revision. */
+
 import type { Optional } from '#app/session/options.ts';
 import { type Manifests, type ReadOptions, readManifests } from '#source/manifests.ts';
 

@@ -1,3 +1,5 @@
+/** Loads a capture as the input of a command. */
+
 import { type Config, readConfigData } from '#app/session/config/config.ts';
 import type { Registry } from '#app/session/ports.ts';
 import { CAPTURE_FORMAT, CAPTURE_KIND, type Capture } from '#core/capture/capture.ts';

@@ -1,3 +1,5 @@
+/** Loads the files of admission policies and CRDs that a call names. */
+
 import { PIPE_HINT } from '#core/object/placeholder.ts';
 import { type Manifests, readManifests } from '#source/manifests.ts';
 

@@ -1,3 +1,5 @@
+/** Loads a repository as the input of a command. */
+
 import type { TickSettings } from '#app/session/config/settings.ts';
 import type { CommonOptions } from '#app/session/options.ts';
 import type { Ports } from '#app/session/ports.ts';

@@ -1,3 +1,5 @@
+/** Applies a call's namespaces and selector to the loaded objects. */
+
 import type { Config } from '#app/session/config/config.ts';
 import { type LabelPredicate, readNamespace, readSelector } from '#app/session/config/parsers.ts';
 import type { CommonOptions } from '#app/session/options.ts';

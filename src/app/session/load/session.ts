@@ -1,3 +1,5 @@
+/** Opens a session: the store and the configuration of one call. */
+
 import type { Config } from '#app/session/config/config.ts';
 import { isConfigGiven, readSettings } from '#app/session/config/settings.ts';
 import type { StoredHistory } from '#app/session/history/open-history.ts';

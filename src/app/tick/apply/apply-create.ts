@@ -1,3 +1,5 @@
+/** Applies a tick's creates of runs. */
+
 import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import { isHandedOver } from '#core/kind/handover.ts';

@@ -1,3 +1,5 @@
+/** Applies a tick's deletes. */
+
 import type { DeleteChange, Precondition } from '#core/model/change.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { DeleteOutcome } from '#core/run/outcome.ts';

@@ -1,3 +1,5 @@
+/** Applies the steps that a tick has decided for one order. */
+
 import type { AppliedOrder } from '#core/change/applied.ts';
 import type { OrderChanges } from '#core/change/change-set.ts';
 import { eventChange } from '#core/change/event.ts';

@@ -1,3 +1,5 @@
+/** Applies a tick's writes to the pods of a managed Job. */
+
 import type { OrderChanges } from '#core/change/change-set.ts';
 import type { OrderStep, PartStep } from '#core/kind/driver.ts';
 import {

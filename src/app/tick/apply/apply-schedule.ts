@@ -1,3 +1,5 @@
+/** Applies the writes that a tick has decided for one schedule. */
+
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { slotStillDue } from '#core/decide/still-due.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';

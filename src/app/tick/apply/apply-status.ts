@@ -1,3 +1,5 @@
+/** Applies a tick's write of a schedule's status. */
+
 import type { Entry } from '#core/decide/settle.ts';
 import { allRunsExist, slotStillDue } from '#core/decide/still-due.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';

@@ -1,3 +1,5 @@
+/** Applies a tick's change set. */
+
 import type {
   AppliedChange,
   AppliedOrder,

@@ -1,3 +1,5 @@
+/** Lets a tick spend the budget of the writes that it did not apply. */
+
 import type { AppliedChange } from '#core/change/applied.ts';
 import type { CreateChange, DeleteChange } from '#core/model/change.ts';
 import type { Waitlist } from '#core/reconcile/waitlist.ts';

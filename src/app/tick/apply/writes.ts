@@ -1,3 +1,5 @@
+/** The single writes from which applying a change set is built. */
+
 import type { AppliedChange } from '#core/change/applied.ts';
 import type { RetentionChanges, ScheduleChanges } from '#core/change/change-set.ts';
 import type {

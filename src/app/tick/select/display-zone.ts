@@ -1,3 +1,5 @@
+/** The time zone in which a command shows slots. */
+
 import { invalidOptions } from '#app/session/result.ts';
 import { openZone, type Zone } from '#core/time/zone.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';

@@ -1,3 +1,5 @@
+/** Finds a schedule by name in a tick's decision. */
+
 import { withStoredHistory } from '#app/session/history/command-history.ts';
 import type { Call, Loaded } from '#app/session/load/session.ts';
 import type { CommonOptions, Optional } from '#app/session/options.ts';

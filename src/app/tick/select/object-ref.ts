@@ -1,3 +1,5 @@
+/** Parses `KIND/NAME`, to find a schedule by name. */
+
 import type { Registry } from '#app/session/ports.ts';
 import { invalidOptions, type MinutehandError } from '#app/session/result.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
