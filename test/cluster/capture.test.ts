@@ -43,6 +43,7 @@ async function expectSame(now: Instant, ...flags: readonly string[]): Promise<st
   await sent.next();
   const { code, stdout: captured, stderr } = await online(['capture', ...flags], now);
   expect({ code, warned: stderr.includes('warning:') }).toEqual({ code: 0, warned: false });
+  expect((await offline(['status'], captured)).stderr).toContain('may look healthy');
   expect((await sent.next()).filter(isWrite)).toEqual([]);
   for (const verb of [
     ['plan', '-o', 'json'],

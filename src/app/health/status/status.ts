@@ -4,7 +4,7 @@ import { expectsHistory, historyState } from '#app/session/history/command-histo
 import { installerIn } from '#app/session/load/install-advice.ts';
 import type { Call, Loaded } from '#app/session/load/session.ts';
 import type { CommonOptions, Optional } from '#app/session/options.ts';
-import type { UseCaseResult } from '#app/session/result.ts';
+import { notice, type UseCaseResult } from '#app/session/result.ts';
 import { scheduleOnlyTickOptions, withAllSchedules } from '#app/tick/select/find-schedule.ts';
 import { type EvaluateOptions, resultStatusOfReads } from '#app/tick/tick.ts';
 import { expressionsText } from '#core/forecast/entries.ts';
@@ -25,6 +25,10 @@ export interface StatusResult extends UseCaseResult<StatusDocument>, HealthRepor
   readonly expectsHistory: boolean;
 }
 
+const CAPTURE_NOTICE = notice(
+  'a capture lacks objects that runs need, such as Secrets and Services, so a schedule whose next run cannot start may look healthy',
+);
+
 /** Reports the health of every schedule, worst first. */
 export function status(call: Call<StatusOptions>): Promise<StatusResult> {
   const { ref, options } = call;
@@ -41,6 +45,7 @@ export function status(call: Call<StatusOptions>): Promise<StatusResult> {
         logs: {},
       });
       const { rows } = reading;
+      if (ref.kind === 'capture' && evaluation.origin === 'cluster') evaluation.notices.push(CAPTURE_NOTICE);
       const listed = new Set(rows.map(({ key }) => keyId(key)));
       // A row already gives the reason for its schedule.
       const diagnostics = changeSet.diagnostics.filter(
