@@ -250,7 +250,7 @@ function define() {
       await kubectl('create rolebinding runner --role=runner --user=dana');
       const denied = await command('run plan/db -n shop --wait 3s --as dana');
       expect(denied.stderr).toMatch(
-        /waiting for the next scheduled tick, because the namespace minutehand accepts no/,
+        /waiting for the next scheduled tick, because you may not create the Job/,
       );
       expect([denied.code, denied.stderr]).toEqual([3, expect.not.stringMatching(/error|forbidden/)]);
 

@@ -101,11 +101,12 @@ async function requestTick(
   loop: Loop,
   order: KubeObject,
   watch: Watch,
+  { isLast }: NextStep,
   start: () => Promise<TickStart>,
 ): Promise<void> {
   const started: TickStart =
     watch.tries > RETRY_PAUSES_MS.length
-      ? { state: 'unavailable', reason: `${watch.tries} extra ones have left the step undone` }
+      ? { state: 'unavailable', reason: `${watch.tries} extra ticks have left the step undone` }
       : await start();
   if (started.state === 'unavailable') {
     watch.recheckAt = Infinity;
@@ -114,7 +115,11 @@ async function requestTick(
   watch.tries += 1;
   if (started.state === 'retry') return endTry(watch);
   watch.tick = started.job;
-  announce(loop, order, `an extra tick, ${keyText(keyOf(started.job))}`);
+  announce(
+    loop,
+    order,
+    `an extra tick, ${keyText(keyOf(started.job))}${isLast ? ', to record the result' : ''}`,
+  );
 }
 
 async function runRound(loop: Loop): Promise<void> {
@@ -128,7 +133,7 @@ async function runRound(loop: Loop): Promise<void> {
     const step = steps.get(order);
     if (step === undefined || ports.isStopped()) continue;
     if (step.id !== watch.step) Object.assign(watch, { step: step.id, tries: 0 });
-    await requestTick(loop, order, watch, () => {
+    await requestTick(loop, order, watch, step, () => {
       const start = starts.get(step.cronJob) ?? startTick(store, step.cronJob);
       starts.set(step.cronJob, start);
       return start;

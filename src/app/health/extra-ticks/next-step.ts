@@ -25,6 +25,8 @@ import { isActive } from './extra-job.ts';
 export interface NextStep {
   /** Stays the same until a tick has done the step. */
   readonly id: string;
+  /** The step records the order's result. */
+  readonly isLast: boolean;
   /** Undefined if the caller may not read it, as a tenant. */
   readonly cronJob: KubeObject | undefined;
 }
@@ -67,12 +69,16 @@ function stepIdOf({ key: own, state, changes }: OrderChanges): string | undefine
 }
 
 /** An order that waits, as in the queue, also advances when another one starts or ends. */
-function nextStepOf(order: KubeObject, works: readonly OrderChanges[]): string | undefined {
+function nextStepOf(
+  order: KubeObject,
+  works: readonly OrderChanges[],
+): Omit<NextStep, 'cronJob'> | undefined {
   const own = works.find(({ key }) => keyId(key) === keyId(keyOf(order)));
   if (own === undefined) return undefined;
   const isWaiting = own.state === 'pending' || own.state === 'waiting';
   const ahead = works.filter(({ state }) => isWaiting && ['started', 'succeeded', 'failed'].includes(state));
-  return [own, ...ahead].map(stepIdOf).find((id) => id !== undefined);
+  const id = [own, ...ahead].map(stepIdOf).find((one) => one !== undefined);
+  return id === undefined ? undefined : { id, isLast: own.state === 'succeeded' || own.state === 'failed' };
 }
 
 type Decide = (order: KubeObject) => Promise<readonly OrderChanges[]>;
@@ -121,8 +127,8 @@ async function stepsUnder(
   for (const cronJob of await readActiveCronJobs(session, installation)) {
     const decide = decider(session, installation.config, shardOf(cronJob));
     for (const order of covered) {
-      const id = nextStepOf(order, await decide(order));
-      if (id !== undefined) steps.push([order, { id, cronJob }]);
+      const step = nextStepOf(order, await decide(order));
+      if (step !== undefined) steps.push([order, { ...step, cronJob }]);
     }
   }
   return steps;

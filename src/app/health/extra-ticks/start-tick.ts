@@ -26,9 +26,9 @@ async function deleteSucceeded(store: OpenedStore, jobs: readonly KubeObject[]):
 }
 
 export async function startTick(store: OpenedStore, cronJob: KubeObject | undefined): Promise<TickStart> {
-  if (cronJob === undefined) return { state: 'unavailable', reason: 'you may not start an extra one' };
+  if (cronJob === undefined) return { state: 'unavailable', reason: 'you may not start an extra tick' };
   if (!supportsExtraTicks(cronJob))
-    return { state: 'unavailable', reason: 'the installed program is not known to support extra ones' };
+    return { state: 'unavailable', reason: 'the installed program is not known to support extra ticks' };
   const { namespace = '' } = cronJob.metadata;
   const listing = await store.listLabelled({ type: JOB, namespace, labels: EXTRA_TICK_LABELS });
   if (listing.state !== 'read' || hasGaps(listing))
@@ -43,5 +43,6 @@ export async function startTick(store: OpenedStore, cronJob: KubeObject | undefi
     return { state: 'running', job: created.object };
   }
   if (['exists', 'transient'].includes(created.failure.kind)) return { state: 'retry' };
-  return { state: 'unavailable', reason: `the namespace ${namespace} accepts no extra one from you` };
+  const reason = `you may not create the Job of an extra tick in the namespace ${namespace}`;
+  return { state: 'unavailable', reason };
 }
