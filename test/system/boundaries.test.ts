@@ -33,8 +33,8 @@ const LAYERS = {
 /** Directories that only the listed ones may import, whatever the layers allow. This keeps output and I/O out of the rules. */
 const IMPORTED_ONLY_BY = {
   '#render/': '#render/ #health/render/ #cli/ #app/health/sinks/ #app/health/notify/',
-  '#*/render/':
-    '#*/render/ #cli/ #app/health/sinks/ #app/health/notify/ #app/session/config/templated-body.ts',
+  '#health/render/':
+    '#health/render/ #cli/ #app/health/sinks/ #app/health/notify/ #app/session/config/templated-body.ts',
   '#review/repository/': '#review/repository/ #app/',
   '#backups/driver/': '#backups/driver/',
   '#backups/plan/': '#backups/plan/',

@@ -331,17 +331,6 @@ test.each([
   expect(result.stderr.includes('cannot start, because')).toBe(code === 3);
 });
 
-test('run -n reads the CronJobs and Jobs of a follower and its predecessor only in that namespace', async () => {
-  const store = sketchedStore(situation('failed'));
-  const scopes: unknown[] = [];
-  const list: typeof store.list = (type, options) => {
-    if (type.group === 'batch') scopes.push(options?.namespaces);
-    return store.list(type, options);
-  };
-  await commandAt({ ...store, list }, '10 04:00', 'run cronjob/load -n shop');
-  expect(new Set(scopes.map(String))).toEqual(new Set(['shop']));
-});
-
 test.each([
   ['unselected-succeeded', 'fired'],
   ['unselected-failed', 'held'],

@@ -45,7 +45,7 @@ function stopText({ stopped, failedSlot }: AwaitedBackfill): string[] {
 }
 
 /** Summarizes the existing and missing runs in a range. */
-export function backfillText(backfill: Backfill, range: BackfillRange, awaited?: AwaitedBackfill): string {
+function backfillText(backfill: Backfill, range: BackfillRange, awaited?: AwaitedBackfill): string {
   const { slots, settled, left, unmet, reconciliation } = backfill;
   const { creates } = reconciliation.changeSet.counts;
   const which = `from ${utcText(range.from)} to ${utcText(range.to)}`;

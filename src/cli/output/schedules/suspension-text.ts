@@ -54,7 +54,7 @@ export function suspendedText(
 }
 
 /** Previews the next tick for a schedule that is resumed. */
-export function resumePreviewText(
+function resumePreviewText(
   schedule: ScheduleChanges,
   view: VerdictView & { readonly now: Instant },
   options: TextOptions,
@@ -70,7 +70,7 @@ export function resumePreviewText(
   return `A tick at ${utcText(view.now)} does this:\n\n${scheduleText(schedule, view, options)}\n\n`;
 }
 
-export function resumedText(key: ObjectKey, outcome: SuspensionOutcome, { undoneBy }: Limits = {}): string {
+function resumedText(key: ObjectKey, outcome: SuspensionOutcome, { undoneBy }: Limits = {}): string {
   const what = objectText(key);
   if (outcome === 'unchanged') return `${what} is not suspended: nothing was written.\n`;
   if (outcome !== 'done') return `${what} would be resumed.\n`;
