@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
+import PAGE from '#cli/output/explain/timeline/page/compiled.json' with { type: 'json' };
 import { type PageData, scriptSafeJson } from '#cli/output/explain/timeline/page-data.ts';
 import { timelineHtml } from '#cli/output/explain/timeline/timeline-html.ts';
-import PAGE from '#explain/render/timeline/page/compiled.json' with { type: 'json' };
 import { HOSTILE, hostileObjects, ordinaryObjects, timelineOfObjects } from '#test/support/given-timeline.ts';
 
 function hashOf(text: string): string {
