@@ -1,8 +1,9 @@
-import { appendFileSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
 import { blocksOf, sectionOf } from '#test/cluster/readme/blocks.ts';
 import { withDistantSlot } from '#test/cluster/support/distant-slot.ts';
 import { IMAGES } from '#test/system/node/images.ts';
@@ -38,8 +39,9 @@ async function run(commands: string, typed = ''): Promise<string> {
   return stdout;
 }
 
-async function changeValues(added: string): Promise<void> {
-  appendFileSync(join(folder, 'minutehand/values.yaml'), added);
+async function changeValues(keys: string): Promise<void> {
+  const file = join(folder, 'minutehand/values.yaml');
+  writeFileSync(file, stringify({ ...parse(readFileSync(file, 'utf8')), ...parse(keys) }));
   await run(blocks(EXPORT, 'Change or upgrade')[0]);
   await run(blocks(EXPORT, 'Apply with kubectl')[0]);
 }
