@@ -6,7 +6,7 @@ import { type EvaluateOptions, type Evaluation, evaluate } from './tick.ts';
 /** The message for a missing schedule says what other namespaces have. */
 function lacksSubject({ changeSet, tick, focus, names = [] }: Evaluation, namespace: string): boolean {
   const wanted = focus ? [focus] : names.map((name) => name.split('/')[1]);
-  if (wanted.length === 0) return changeSet.schedules.length === 0;
+  if (wanted.length === 0) return changeSet.schedules.length + changeSet.works.length === 0;
   const local = allObjects(tick.observed).filter(({ object }) => object.metadata.namespace === namespace);
   return wanted.some((name) => !local.some(({ object }) => object.metadata.name === name));
 }

@@ -140,6 +140,11 @@ test('coverage -n shop judges the CronJob of another namespace that a claim name
   expect(rows).toEqual(await rowsOf('-A'));
 });
 
+test('reconcile -n shop reads no other namespace if shop has an order but no schedule', async () => {
+  const { clusterWide } = await run('reconcile -n shop', [...SHARED, backupJob('shop', 'manual'), ...BANK]);
+  expect(clusterWide).toEqual([]);
+});
+
 test('adopt --all -A lists no runs, Backups or events', async () => {
   const { code, clusterWide } = await run('adopt --all -A --dry-run=client', [...SHOP, ...BANK]);
   expect([code, clusterWide]).toEqual([0, ['cronjobs']]);
