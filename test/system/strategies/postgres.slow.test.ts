@@ -426,7 +426,7 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
         await db.sql(WRITES);
         await db.restoresExactly(env);
       }
-      expect(failed(await db.verify({ PATH }))).toMatch(/postgres:15/);
+      expect(failed(await db.verify({ PATH }))).toMatch(/pg_dump was 17.*serverVersion to "15"/);
     });
 
     test('version 15 programs fail the backup of a version 17 server', async () => {
