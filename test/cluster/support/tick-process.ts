@@ -79,7 +79,8 @@ export function startTick(
 ): TickProcess {
   const configured = config === undefined ? [] : ['--config', config];
   const flags = ['--kubeconfig', kubeconfig, ...configured, '--now', formatInstant(now), ...more];
-  const nodeFlags = command === 'reconcile' ? TICK_HEAP : [];
+  // The summary's pod is a copy of the tick's.
+  const nodeFlags = ['reconcile', 'notify'].includes(command) ? TICK_HEAP : [];
   const start = performance.now();
   const child = spawn(process.execPath, [...nodeFlags, ...TELL_USAGE, bundle, command, ...flags], {
     env: { ...process.env, NO_COLOR: '1' },
