@@ -1,3 +1,3 @@
 module k8s.io/sample-cli-plugin
 
-go 1.26.0
+go 1.27.0
