@@ -1,6 +1,6 @@
 # syntax=docker/dockerfile:1
 # The bundle is the same on every platform, so it is built once, on the builder's.
-FROM --platform=$BUILDPLATFORM node:24-trixie-slim AS build
+FROM --platform=$BUILDPLATFORM node:26-trixie-slim AS build
 WORKDIR /src
 COPY package.json package-lock.json ./
 RUN npm ci --ignore-scripts --no-audit --no-fund
@@ -11,7 +11,7 @@ COPY tools/build ./tools/build
 RUN npm run build
 
 # For pipelines: `docker build --target pipeline`. It adds a shell and the programs that `--repo` runs.
-FROM node:24-alpine AS pipeline
+FROM node:26-alpine AS pipeline
 RUN apk add --no-cache bash curl git helm jq kustomize
 COPY --from=build /src/dist /app/
 COPY LICENSE /app/
@@ -19,7 +19,7 @@ RUN ln -s /app/minutehand.mjs /usr/local/bin/minutehand
 CMD ["minutehand", "--help"]
 
 # The compile cache is specific to a Node version, its flags and a user. Filling it here lets a tick use it on a read-only disk.
-FROM gcr.io/distroless/nodejs24-debian13:nonroot AS cache
+FROM gcr.io/distroless/nodejs26-debian13:nonroot AS cache
 WORKDIR /app
 COPY --from=build /src/dist ./
 COPY LICENSE ./
@@ -30,12 +30,12 @@ USER 65532:65532
 RUN ["/nodejs/bin/node", "--max-semi-space-size=4", "/app/minutehand.mjs", "plan", "-f", "/warm", "--config", "/warm/config/config.yaml"]
 RUN ["/nodejs/bin/node", "--max-semi-space-size=4", "/app/minutehand.mjs", "reconcile", "-f", "/warm", "--config", "/warm/config/config.yaml", "--state", "/home/nonroot/state"]
 
-FROM gcr.io/distroless/nodejs24-debian13:nonroot
+FROM gcr.io/distroless/nodejs26-debian13:nonroot
 LABEL org.opencontainers.image.title="Minutehand"
 LABEL org.opencontainers.image.description="Reconciles scheduled work on Kubernetes: one tick, then it exits"
 LABEL org.opencontainers.image.version="0.11.0"
 LABEL org.opencontainers.image.licenses="Apache-2.0"
-LABEL org.opencontainers.image.base.name="gcr.io/distroless/nodejs24-debian13:nonroot"
+LABEL org.opencontainers.image.base.name="gcr.io/distroless/nodejs26-debian13:nonroot"
 WORKDIR /app
 COPY --from=cache /app ./
 COPY --from=cache --chown=65532:65532 /home/nonroot/cache /home/nonroot/cache

@@ -22,7 +22,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       # .ci/run installs Debian packages only as root.
       - if: matrix.stage == 'fast'
         run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends prometheus
@@ -32,7 +32,7 @@ jobs:
     runs-on: ubuntu-24.04
     # The tests expect Debian's PostgreSQL 15, and mount small volumes.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     timeout-minutes: 60
     strategy:
@@ -45,7 +45,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version: 1.26.8
+          go-version: 1.27.5
           cache: false
       - uses: mamba-org/setup-micromamba@v3
       - run: .ci/run slow ${{ matrix.shard }}
@@ -58,7 +58,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - run: npm run audit
 
@@ -83,7 +83,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - uses: azure/setup-helm@v5
         with:
           version: v4.2.0

@@ -14,7 +14,7 @@ jobs:
     runs-on: ubuntu-24.04
     # The same machine as for the slow tests in ci.yaml.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     timeout-minutes: 180
     strategy:
@@ -27,7 +27,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version: 1.26.8
+          go-version: 1.27.5
           cache: false
       - uses: mamba-org/setup-micromamba@v3
       - run: .ci/run long ${{ matrix.part }}

@@ -3,7 +3,7 @@
 # scope, because CI_JOB_TOKEN cannot post notes. Forks do not get the variable and post no note. If the
 # variable is protected, only protected branches get it.
 minutehand:
-  image: node:24-bookworm # pin it by its digest
+  image: node:26-bookworm # pin it by its digest
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
   # Two jobs at once could both find no note, and post one each.

@@ -22,7 +22,7 @@ const COMMON = {
   bundle: true,
   minify: true,
   platform: 'node',
-  target: 'node22',
+  target: 'node26',
   // The licences are collected in THIRD-PARTY-NOTICES.txt.
   legalComments: 'none',
   // zod shares its configuration with every other copy in the process, such as a library user's.

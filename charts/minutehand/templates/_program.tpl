@@ -14,6 +14,10 @@
 {{- if not (include "minutehand.usesInstall" .root) }}
 {{- fail (printf "the stored program is %s, but this chart is %s; upgrade with minutehand install, or set image.repository" $program.version .root.Chart.AppVersion) }}
 {{- end }}
+{{- /* An upgrade keeps a pinned or mirrored image. On an older Node, every tick would fail. */}}
+{{- if regexMatch "^node(js|:)2[2-5]([^0-9]|$)" (base (toString $program.image)) }}
+{{- fail (printf "program.image is %s, but the ticks need Node 26; set it to gcr.io/distroless/nodejs26-debian13:nonroot, or to your copy of that image" $program.image) }}
+{{- end }}
 {{- $sources := list }}
 {{- range until (int $program.parts) }}
 {{- /* If one is missing, the loader says so at once. A tick with health would also download each required ConfigMap. */}}

@@ -33,7 +33,7 @@ interface Sent {
   ];
 }
 
-/** The message types that protobuf generated from the OpenTelemetry definitions. */
+/** The message types that protobuf generated from the OpenTelemetry definitions. The package's latest release lacks them. */
 const { opentelemetry } = createRequire(import.meta.url)(
   '@opentelemetry/otlp-transformer/build/src/generated/root.js',
 );

@@ -10,7 +10,7 @@ import { calendarSchedule } from '#test/support/calendars.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { type Site, testOnSite } from './site.ts';
 
-const NODE_IMAGE = 'registry.example/node:24';
+const NODE_IMAGE = 'registry.example/node:26';
 const VALUES = { notifications: { summary: '0 8 * * 1' } };
 
 /** Runs `install` with JSON output. Without a bundle, it runs the current code. */
@@ -60,6 +60,12 @@ testOnSite(`what install of ${NEWEST} has made upgrades with its values, and rol
   ]);
   expect(await site.state()).toEqual(before);
   await site.kubectl('delete cronjob report -n shop');
+
+  const pinned = 'gcr.io/distroless/nodejs24-debian13:nonroot';
+  const onOldNode = await site.minutehand(`install --yes --force-conflicts --set program.image=${pinned}`);
+  expect(onOldNode.output).toContain(`program.image is ${pinned}, but the ticks need Node 26`);
+  expect(onOldNode.code).not.toBe(0);
+  expect(await site.state()).toEqual(before);
 
   const upgrade = await withTicks(site, installAsJson(site, '--yes --force-conflicts'));
   expect(upgrade).toMatchObject({

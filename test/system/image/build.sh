@@ -12,10 +12,10 @@ commit() { # STAGE CONFIG...
   b commit --quiet --rm base "$(base_of "$1")"
 }
 
-if [ ! -f "$debian.done" ]; then
+if [ ! -f "$debian.done" ] || ! compgen -G "$debian/var/lib/dpkg/info/libatomic1:*" >/dev/null; then
   rm -rf --one-file-system "$debian"
   mkdir -p "$debian"
-  unshare --mount debootstrap --variant=minbase trixie "$debian"
+  unshare --mount debootstrap --variant=minbase --include=libatomic1 trixie "$debian"
   rm -rf "$debian"/var/{cache,lib}/apt "$debian"/usr/share/{doc,locale,man}
   touch "$debian.done"
 fi
@@ -24,7 +24,7 @@ fi
 start
 mkdir -p "$root"/{etc,home,nodejs/bin,usr/lib,usr/lib64}
 ln -s usr/lib usr/lib64 "$root"
-grep -hE '^/usr/lib(64)?/' "$debian"/var/lib/dpkg/info/{libc6,libstdc++6,libgcc-s1}:*.list | cut -c2- |
+grep -hE '^/usr/lib(64)?/' "$debian"/var/lib/dpkg/info/{libc6,libstdc++6,libgcc-s1,libatomic1}:*.list | cut -c2- |
   tar c -C "$debian" --no-recursion -T - | tar x -C "$root"
 cp "$node" "$root/nodejs/bin/node"
 install -d -m1777 "$root/tmp"

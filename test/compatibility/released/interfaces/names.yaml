@@ -833,7 +833,6 @@ chart defaults:
   - ".image.tag = "
   - ".image.digest = "
   - .image.pullPolicy = IfNotPresent
-  - .program.image = gcr.io/distroless/nodejs24-debian13:nonroot
   - .program.exported = false
   - .config.etcdDefragPolicy = manage
   - .config.snapshotSchedule = manage
