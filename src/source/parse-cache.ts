@@ -1,4 +1,3 @@
-import { memoized } from '#core/object/memoized.ts';
 import type { ParsedDocument } from './text/parsed-value.ts';
 import type { ScalarRules } from './yaml/scalar.ts';
 
@@ -45,7 +44,7 @@ export function parseOnce(
   if (cached === undefined) return parse();
   // The extension decides whether invalid JSON is tried as YAML.
   const idOf = (scalars: ScalarRules): string => `${start} ${scalars} ${file.file.endsWith('.json')}`;
-  const { readings, expansion } = memoized(cached, idOf(file.scalars), () => {
+  const { readings, expansion } = cached.getOrInsertComputed(idOf(file.scalars), () => {
     const parsed = { readings: parse().map(slim), expansion: file.expansion };
     if (file.scalars === 'kubectl' && !parsed.readings.some(isAmbiguous)) cached.set(idOf('core'), parsed);
     return parsed;

@@ -1,5 +1,4 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { memoized } from '#core/object/memoized.ts';
 import { JsonParseError, readJson } from './json/read-json.ts';
 import { defaultLimits, type Limits } from './limits.ts';
 import type { ReadObjects } from './objects/duplicates.ts';
@@ -40,7 +39,7 @@ export function newFileContext(
   const { scalars, limits = defaultLimits, scanned = false, cache } = options;
   const hasCiphertext = text.includes(SOPS_VALUE_PREFIX);
   const placeAt = createLineIndex(file, text);
-  const cached = cache && memoized(cache, text, () => new Map());
+  const cached = cache?.getOrInsertComputed(text, () => new Map());
   return { file, limits, scalars, scanned, hasCiphertext, placeAt, expansion: 0, documents: 0, cached };
 }
 

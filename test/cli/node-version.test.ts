@@ -3,9 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { nodeProblem } from '../../src/node-version.ts';
 
 describe('the Node version check', () => {
-  test.each(['26.0.0', '26.15.1', '27.0.0-nightly', '100.1.0'])(
-    'accepts %s',
-    (version) => expect(nodeProblem(version)).toBeUndefined(),
+  test.each(['26.0.0', '26.15.1', '27.0.0-nightly', '100.1.0'])('accepts %s', (version) =>
+    expect(nodeProblem(version)).toBeUndefined(),
   );
 
   test.each(['8.17.0', '22.22.1', '24.24.0', '25.9.0', 'unknown'])(

@@ -9,7 +9,6 @@ import { recordedParameters } from '#backups/api/parameters.ts';
 import { resolveTarget } from '#backups/database/target.ts';
 import { restorePointOf } from '#backups/restore/restore-point.ts';
 import { shippedFormat } from '#backups/storage/formats.ts';
-import { memoized } from '#core/object/memoized.ts';
 import { instant } from '#core/time/instant.ts';
 import {
   backupClass,
@@ -30,7 +29,7 @@ const STRATEGIES = shippedStrategies();
 const parsed = new Map();
 const objectsOf = (text: string) => parseAllDocuments(text).map((one) => one.toJS());
 const backupsOf = (release: string) =>
-  memoized(parsed, release, () => objectsOf(readAll(RELEASED, `${release}/backups.yaml`)));
+  parsed.getOrInsertComputed(release, () => objectsOf(readAll(RELEASED, `${release}/backups.yaml`)));
 const isPacked = (release: string) => releasesSince('0.3.0').includes(release);
 
 async function bucketOf(release: string): Promise<string> {

@@ -101,7 +101,7 @@ async function fillHistory(
   schedules: number,
 ): Promise<readonly ProcessSample[]> {
   const passes: ProcessSample[] = [];
-  for (let found = 0; found !== schedules; ) {
+  for (let found = 0; found !== schedules;) {
     if (passes.length === 10) throw new Error(`after ten ticks, ${found} schedules are healthy`);
     const pass = await pushingTick(kubeconfig, now, true);
     passes.push(pass);

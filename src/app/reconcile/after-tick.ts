@@ -6,7 +6,7 @@ import { openHistory, type StoredHistory } from '#app/session/history/open-histo
 import type { Isolation } from '#app/tick/apply/slow-namespaces.ts';
 import type { TickResult } from '#app/tick/tick-result.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
-import { lazy } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import type { TickRecord } from '#health/telemetry/tick-record.ts';
 import { healthAfterTick, type TickHealth } from './health-after-tick.ts';
 import { writeConditions } from './health-conditions.ts';

@@ -18,7 +18,7 @@ import {
   lacksWorkloadPermission,
 } from '#core/change/rejections.ts';
 import { keyId } from '#core/object/key.ts';
-import { lazy } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import { isMuted } from '#core/object/mute.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { forbidsHandover, forbidsJobsIn } from '#health/next-run/scheduler.ts';

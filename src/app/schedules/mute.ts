@@ -10,7 +10,7 @@ import type { ObjectDocument } from '#core/change/schema-parts.ts';
 import { gitOwnerOf } from '#core/kind/git-owner.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { keyText } from '#core/object/key.ts';
-import { lazy } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import { MUTE_ANNOTATION } from '#core/object/mute.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';

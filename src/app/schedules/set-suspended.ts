@@ -23,7 +23,7 @@ import { preconditionOf } from '#core/model/change.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import type { Suspension } from '#core/model/suspension.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
-import { lazy } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 import { valueAt } from '#core/object/value-at.ts';

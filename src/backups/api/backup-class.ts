@@ -3,7 +3,6 @@ import { absentReferent } from '#core/checks/absent-referent.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { Referent, Referents } from '#core/model/referents.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
-import { memoized } from '#core/object/memoized.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
 import { itemsAt, memberAt } from '#core/object/value-at.ts';
@@ -173,8 +172,8 @@ export function mistypedParameters(
   const found = referents.find(JOB_BACKUP_STRATEGY, '', strategyRef.name);
   if (strategyRef.apiGroup !== JOB_BACKUP_STRATEGY.group || found.state !== 'found') return [];
   const keys = Object.keys(parameters);
-  const known = memoized(knownMistyped, found.object, () => new Map<string, Mistyped>());
-  return memoized(known, JSON.stringify(keys), () => findMistyped(keys, found.object));
+  const known = knownMistyped.getOrInsertComputed(found.object, () => new Map<string, Mistyped>());
+  return known.getOrInsertComputed(JSON.stringify(keys), () => findMistyped(keys, found.object));
 }
 
 function findMistyped(keys: readonly string[], strategy: KubeObject): Mistyped {

@@ -3,7 +3,6 @@ import { type RestorePoint, restorePointOf } from '#backups/restore/restore-poin
 import type { Referents } from '#core/model/referents.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { textMember } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -40,7 +39,7 @@ export function knownBackupsOf(referents: Referents, namespace: string, plan: st
 }
 
 function indexOf(backups: readonly KubeObject[]): NamespaceBackups {
-  return memoized(indexes, backups, () => {
+  return indexes.getOrInsertComputed(backups, () => {
     const uriUses = new Map<string | undefined, number>();
     for (const object of backups) {
       const uri = textMember(backupStatus(object).artifact, 'uri');

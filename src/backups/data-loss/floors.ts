@@ -10,7 +10,6 @@ import type { ReadyBackup } from '#backups/api/plan-backups.ts';
 import type { PastRestore } from '#backups/restore/past-restores.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import { lacksDatabase } from '#backups/storage/contents.ts';
-import { memoized } from '#core/object/memoized.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts';
 import { DAY } from '#core/time/units.ts';
@@ -38,7 +37,7 @@ function parseLowPoint(text: string): LowPoint | undefined {
 const parsed = new WeakMap<ReadyBackup, readonly LowPoint[]>();
 
 function storedLowPoints(backup: ReadyBackup): readonly LowPoint[] {
-  return memoized(parsed, backup, () => {
+  return parsed.getOrInsertComputed(backup, () => {
     const text = backup.object.metadata.annotations?.[FLOORS_ANNOTATION];
     const texts = text === undefined ? [] : (StoredFloors.safeParse(parseJson(text)).data ?? []);
     return texts.flatMap((one) => parseLowPoint(one) ?? []);

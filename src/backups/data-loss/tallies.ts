@@ -4,7 +4,6 @@
  */
 
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
-import { memoized } from '#core/object/memoized.ts';
 
 /** The rounded rows of each table that has any, largest first. Without names, a renamed table changes nothing. */
 export type Tally = readonly number[];
@@ -37,7 +36,10 @@ const parsed = new WeakMap<RestorePoint, ReadonlyMap<string, Tally>>();
 /** The tallies of a Backup, by database. A large dump has none, and neither has a Backup of 0.10.0 or earlier. */
 export function talliesOf(backup: RestorePoint): ReadonlyMap<string, Tally> {
   const texts = backup.contents?.tallies ?? [];
-  return memoized(parsed, backup, () => new Map(texts.map(parseTally).filter((one) => one !== undefined)));
+  return parsed.getOrInsertComputed(
+    backup,
+    () => new Map(texts.map(parseTally).filter((one) => one !== undefined)),
+  );
 }
 
 /** Whether the Backup lists all its databases, and has a tally of each. */

@@ -9,7 +9,6 @@ import { isLost } from '#backups/storage/artifact-state.ts';
 import { storageKey } from '#backups/storage/check-schedule.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { Referents } from '#core/model/referents.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { plural } from '#core/text/plural.ts';
@@ -31,7 +30,7 @@ function isPin(key: string): boolean {
 export function isPinnedBackup({ metadata: { annotations, labels } }: KubeObject): boolean {
   return [annotations, labels].some((marks) =>
     Object.entries(marks ?? {}).some(
-      ([key, value]) => value !== 'false' && memoized(pinKeys, key, () => isPin(key)),
+      ([key, value]) => value !== 'false' && pinKeys.getOrInsertComputed(key, () => isPin(key)),
     ),
   );
 }

@@ -21,7 +21,6 @@ import { lossText } from '#backups/storage/artifact-state.ts';
 import { concurrentWriters } from '#backups/storage/writers.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type KeepContext, reasonsToKeep } from './keep-reasons.ts';
 import { backupsInUse } from './protected-backups.ts';
@@ -124,7 +123,7 @@ function otherWritersOf(backups: readonly ReadyBackup[]): readonly string[] {
 function lossesByBackup(losses: readonly DataLoss[]): ReadonlyMap<ReadyBackup, readonly DataLoss[]> {
   const byBackup = new Map<ReadyBackup, DataLoss[]>();
   for (const loss of losses)
-    for (const backup of loss.affected) memoized(byBackup, backup, () => []).push(loss);
+    for (const backup of loss.affected) byBackup.getOrInsertComputed(backup, () => []).push(loss);
   return byBackup;
 }
 

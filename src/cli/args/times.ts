@@ -2,7 +2,7 @@
 
 import { readDuration } from '#app/session/config/parsers.ts';
 import { type Notice, notice } from '#app/session/result.ts';
-import { lazy } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import { shellQuote } from '#core/text/shell-quote.ts';
 import { DURATION_FORM } from '#core/time/duration.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';

@@ -1,7 +1,6 @@
 import type { Io } from '#cli/io.ts';
 import { maskText, newMask } from '#core/mask/mask.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { Place } from '#core/object/object.ts';
 import { decodeText } from '#core/text/decode-text.ts';
 
@@ -63,6 +62,6 @@ export async function sourceLines(
   return ({ file, line, column }) => {
     const text = allowed.has(`${line}:${column}:${file}`) ? texts.get(file)?.[line - 1] : undefined;
     if (text === undefined) return undefined;
-    return memoized(harmless, text, () => isHarmless(text)) ? text : undefined;
+    return harmless.getOrInsertComputed(text, () => isHarmless(text)) ? text : undefined;
   };
 }

@@ -8,7 +8,6 @@ import { filterListing, listingOf, type Observed, objectsOf, typeId } from '#cor
 import { referentsOf } from '#core/model/referents.ts';
 import { type PredecessorName, predecessorNamedBy } from '#core/object/after.ts';
 import { keyOf } from '#core/object/key.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 
@@ -110,7 +109,7 @@ const cycleMembers = new WeakMap<Observed, ReadonlySet<string>>();
 /** Every annotation counts, also that of a CronJob that is not handed over yet: its handover would stop them all. */
 export function isInCycle(follower: KubeObject, lists: MemberLists): boolean {
   const all = allLists(lists);
-  const members = memoized(cycleMembers, all, () => findCycleMembers(all, lists));
+  const members = cycleMembers.getOrInsertComputed(all, () => findCycleMembers(all, lists));
   return members.has(linkId(keyOf(follower)));
 }
 

@@ -9,7 +9,7 @@ import { ignoresAfter } from '#core/kind/after-annotation.ts';
 import { settingsFor } from '#core/kind/settings-for.ts';
 import { listingOf } from '#core/model/observed.ts';
 import { type PredecessorName, predecessorLabel, predecessorNamedBy } from '#core/object/after.ts';
-import { lazy, memoized } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { heldByProblem, heldByUnread } from './hold.ts';
@@ -46,7 +46,9 @@ export function openPredecessors(input: PredecessorInput): PredecessorLookup {
     if (named === undefined) return undefined;
     const found = findPredecessor(follower, input);
     if (found === undefined) return undefined;
-    return memoized(byFollower, follower, () => openPredecessor({ follower, named, found }, shared));
+    return byFollower.getOrInsertComputed(follower, () =>
+      openPredecessor({ follower, named, found }, shared),
+    );
   }
 
   return predecessorOf;

@@ -7,7 +7,7 @@ import { openSchedule } from '#core/kind/open-schedule.ts';
 import { readRuns } from '#core/kind/read-runs.ts';
 import { objectsOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
-import { lazy, memoized } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { indexRuns, type RunIndex } from '#core/run/run-index.ts';
 import { withDroppedSlots } from '#core/slot/calendar/holidays.ts';
@@ -46,7 +46,7 @@ export function scheduleReader(input: PredecessorInput): ScheduleReader {
 
     const runs = lazy(() => {
       const buildIndex = (): RunIndex => indexRuns(objectsOf(observed, kind.run), kind.runKeys);
-      const index = memoized(runIndexes, typeId(kind.run), buildIndex);
+      const index = runIndexes.getOrInsertComputed(typeId(kind.run), buildIndex);
       const owned = readRuns(index, schedule.ownKeys, schedule.readRun);
       // An owner reference has no effect across namespaces, and must not let one tenant release the job of another.
       return owned.filter((run) => run.object.metadata.namespace === object.metadata.namespace);
@@ -54,5 +54,5 @@ export function scheduleReader(input: PredecessorInput): ScheduleReader {
     return { kind, schedule, timing, slots, runs };
   }
 
-  return (member) => memoized(opened, member.object, () => open(member));
+  return (member) => opened.getOrInsertComputed(member.object, () => open(member));
 }

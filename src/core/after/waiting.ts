@@ -9,7 +9,7 @@ import { writerOf } from '#core/kind/writer.ts';
 import { objectsOf } from '#core/model/observed.ts';
 import { predecessorNamedBy } from '#core/object/after.ts';
 import { keyOf } from '#core/object/key.ts';
-import { lazy, memoized } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { type Instant, later } from '#core/time/instant.ts';
@@ -87,7 +87,7 @@ export function waitingLookup(input: PredecessorInput): WaitingLookup {
   function heldFollowers({ key, troubledUntil }: Blocker): readonly (Blocker & Member)[] {
     const direct = followers().get(linkId(key)) ?? [];
     return direct.flatMap((follower) => {
-      const held = memoized(heldSlots, follower.object, () => findHeldSlot(follower));
+      const held = heldSlots.getOrInsertComputed(follower.object, () => findHeldSlot(follower));
       if (held === undefined) return [];
       const needsLaterRun = held.needed !== undefined && held.needed > troubledUntil;
       if (needsLaterRun) return [];

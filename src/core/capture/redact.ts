@@ -1,4 +1,3 @@
-import { literalPattern } from '#core/mask/known-secrets.ts';
 import { type Mask, maskSecrets, maskText, newMask } from '#core/mask/mask.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -82,7 +81,7 @@ function redactObject({ apiVersion, kind, metadata, ...rest }: KubeObject, mask:
 /** Matches each password as a word of a command line, or as a whole value. */
 function wordPattern(passwords: readonly string[]): RegExp | undefined {
   if (passwords.length === 0) return undefined;
-  const words = passwords.map(literalPattern).join('|');
+  const words = passwords.map(RegExp.escape).join('|');
   return new RegExp(String.raw`(?<![^\s"'=>])(?<secret>${words})(?![^\s"';&|])`, 'g');
 }
 

@@ -4,7 +4,7 @@ import type { ScheduleKind } from '#core/kind/kind.ts';
 import { incompleteReason, type Listing, listingOf, objectsOf, typeId } from '#core/model/observed.ts';
 import { coversSchedule } from '#core/model/partial-listing.ts';
 import { annotatedGroupName, groupIdOf } from '#core/object/group.ts';
-import { lazy, memoized } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { changedRunKey } from '#core/run/changed-run.ts';
 import { inferredRun, isFinished, type Run } from '#core/run/phase.ts';
@@ -68,7 +68,7 @@ export function openGroups(input: GroupInput): GroupLookup {
   const indexes = new Map(input.indexes);
 
   function indexOf({ run, runKeys }: ScheduleKind): RunIndex {
-    return memoized(indexes, typeId(run), () => indexRuns(objectsOf(input.observed, run), runKeys));
+    return indexes.getOrInsertComputed(typeId(run), () => indexRuns(objectsOf(input.observed, run), runKeys));
   }
 
   function runsOf({ kind, object: member }: Member): readonly MemberRun[] {
@@ -93,6 +93,6 @@ export function openGroups(input: GroupInput): GroupLookup {
 
   return (schedule) => {
     const id = groupIdOf(schedule);
-    return id === undefined ? undefined : memoized(groups, id, () => open(schedule));
+    return id === undefined ? undefined : groups.getOrInsertComputed(id, () => open(schedule));
   };
 }

@@ -1,7 +1,6 @@
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { listingOf, type Observed, objectsOf, type ReadListing } from '#core/model/observed.ts';
 import { canJoinGroup, groupIdOf } from '#core/object/group.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 
 export interface Member {
@@ -40,7 +39,7 @@ export function groupMembers(schedules: readonly KubeObject[], lists: MemberList
   return memberKinds(lists).flatMap((kind) => {
     const listing = listingOf(lists.listed ?? lists.observed, kind.resource);
     if (listing.state !== 'read') return [];
-    const byGroup = memoized(groupedListings, listing, () => groupSchedules(listing));
+    const byGroup = groupedListings.getOrInsertComputed(listing, () => groupSchedules(listing));
     return ids.flatMap((id) => byGroup.get(id) ?? []).map((object) => ({ kind, object }));
   });
 }

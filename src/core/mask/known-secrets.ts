@@ -4,12 +4,8 @@ const REDACTED = '***';
 /** Shorter secrets are redacted only as whole words, to avoid accidental matches. */
 const SHORTEST = 4;
 
-export function literalPattern(text: string): string {
-  return text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
-}
-
 function patternFor(secret: string): string {
-  const literal = literalPattern(secret);
+  const literal = RegExp.escape(secret);
   if (secret.length >= SHORTEST) return literal;
   const before = /^\w/.test(secret) ? '(?<!\\w)' : '';
   const after = /\w$/.test(secret) ? '(?!\\w)' : '';

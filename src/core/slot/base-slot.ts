@@ -49,7 +49,7 @@ export function firstBase(timing: Timing, from: number, end: number): number {
 function firstMatch(timing: Timing, from: number, end: number): number {
   const { zone, safe } = timing;
   const localEnd = Math.ceil((end + REACH) / 60);
-  for (let at = from; at < end; ) {
+  for (let at = from; at < end;) {
     const span = spanAt(zone, at);
     const index = segmentAt(span, at);
     const offset = span.offsets[index] ?? 0;
@@ -84,7 +84,7 @@ export function lastBaseSlot(timing: Timing, upTo: number, from: number): number
 function lastMatch(timing: Timing, upTo: number, from: number): number {
   const { fields, zone, calendar } = timing;
   const localEnd = Math.floor((from - REACH) / 60);
-  for (let at = upTo; at >= from; ) {
+  for (let at = upTo; at >= from;) {
     const span = spanAt(zone, at);
     const index = segmentAt(span, at);
     const offset = span.offsets[index] ?? 0;
@@ -117,7 +117,7 @@ export function countBaseSlots(timing: Timing, from: number, end: number, limit:
   if (first >= end) return 0;
   if (timing.kind === 'every') return countIntervalSlots(timing, first, end);
   let count = 0;
-  for (let at = first; at < end && count < limit; ) {
+  for (let at = first; at < end && count < limit;) {
     const span = spanAt(timing.zone, at);
     const index = segmentAt(span, at);
     const stop = Math.min(end, span.starts[index + 1] ?? span.to);

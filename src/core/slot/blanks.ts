@@ -28,7 +28,7 @@ export function skipWord(text: string, at: number): number {
 
 export function splitWords(text: string): string[] {
   const found: string[] = [];
-  for (let at = skipBlanks(text, 0); at < text.length; ) {
+  for (let at = skipBlanks(text, 0); at < text.length;) {
     const end = skipWord(text, at);
     found.push(text.slice(at, end));
     at = skipBlanks(text, end);

@@ -118,7 +118,7 @@ export function baseCutoff(
   if (timing?.spread === undefined || pin === undefined) return undefined;
   const { basesAfter } = dueWindowOf(timing, progress);
   const all = withoutLowerBound(timing);
-  for (let from = pin - timing.spread.window + 1; from <= basesAfter; ) {
+  for (let from = pin - timing.spread.window + 1; from <= basesAfter;) {
     const base = firstBase(all, from, basesAfter + 1);
     if (base <= basesAfter && base + jitterSecondsOf(timing.spread, base) >= pin) return instant(basesAfter);
     from = base + 1;

@@ -68,7 +68,7 @@ export function fieldBits(text: string, from: number, to: number, spec: FieldSpe
   const plain = to - from <= 2 ? plainBits(text, from, to, spec) : NOT_PLAIN;
   if (plain !== NOT_PLAIN) return plain;
   let bits = 0;
-  for (let start = from; start < to; ) {
+  for (let start = from; start < to;) {
     const comma = find(text, 44, start, to);
     if (comma > start) {
       const element = elementBits(text, start, comma, spec);

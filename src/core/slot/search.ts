@@ -150,7 +150,7 @@ function listSpread(timing: Timing, spread: JitterWindow, range: Range, limit: n
   let pending: number[] = [];
   let base = firstBase(timing, Math.max(FIRST_INSTANT, range.from - spread.window + 1), end);
   while (found.length < limit && (base < end || pending.length > 0)) {
-    for (const enough = 2 * pending.length + 64; base < end && pending.length < enough; ) {
+    for (const enough = 2 * pending.length + 64; base < end && pending.length < enough;) {
       const slot = base + jitterSecondsOf(spread, base);
       if (slot >= range.from && slot < end) pending.push(slot);
       base = firstBase(timing, base + 1, end);

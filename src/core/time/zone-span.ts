@@ -158,7 +158,7 @@ function scan(table: ZoneTable, span: ZoneSpan, to: number, known?: number): voi
   while (at < end) {
     const next = Math.min(at + STEP, end);
     const after = next === end && known !== undefined ? known : table.offset(next);
-    for (let left = at; before !== after; ) {
+    for (let left = at; before !== after;) {
       left = someChange(table, left, next, before);
       before = append(span, left, left === next ? after : table.offset(left));
     }

@@ -71,7 +71,7 @@ export interface ZoneTransition {
 /** Returns the zone's offset changes in (after, upTo], in order. */
 export function transitionsBetween(zone: Zone, after: Instant, upTo: Instant): readonly ZoneTransition[] {
   const found: ZoneTransition[] = [];
-  for (let at: number = after; at < upTo; ) {
+  for (let at: number = after; at < upTo;) {
     const span = spanAt(zone, at);
     const index = segmentAt(span, at);
     const end = span.starts[index + 1];

@@ -7,7 +7,6 @@ import { typeId } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { ResourceType } from '#core/object/resource.ts';
@@ -113,7 +112,7 @@ function initialState(input: SimulationInput, realSettings: Settings): SimState 
   const sim = { ...open, orders: played && newOrderSimulator(open, played) };
   for (const [id, { kind, schedule, decision }] of first.entries) {
     if (decision === undefined || !sim.scope.ids.has(id)) continue;
-    const watchers = memoized(sim.watchers, typeId(kind.run), () => new Map());
+    const watchers = sim.watchers.getOrInsertComputed(typeId(kind.run), () => new Map());
     for (const key of schedule.ownKeys) addToSetMap(watchers, key, id);
   }
   scheduleInitialRunEnds(sim, first.entries);

@@ -2,7 +2,7 @@
 
 import { hash32 } from '#core/object/hash.ts';
 import { keyId } from '#core/object/key.ts';
-import { lazy } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';

@@ -6,7 +6,6 @@ import { awaitsTurn } from '#core/group/hold.ts';
 import { allObjects, type Observed, objectsOf } from '#core/model/observed.ts';
 import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
@@ -83,7 +82,7 @@ export function findDeferral(entry: Entry, due: Instant, context: HealthContext)
   if ((maxCreates ?? maxCreatesPerLane) === undefined) return undefined;
   const { decision } = entry;
   if (decision.state !== 'fire' && decision.state !== 'deferred' && !awaitsTurn(decision)) return undefined;
-  const runs = memoized(createdRuns, observed, () => readCreatedRuns(observed));
+  const runs = createdRuns.getOrInsertComputed(observed, () => readCreatedRuns(observed));
   const limits = Object.entries({ maxCreates, maxCreatesPerLane }).filter(
     ([, value]) => value !== undefined && isReachable(value, entry, runs, due, observed),
   );

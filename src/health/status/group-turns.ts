@@ -3,7 +3,6 @@
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { ConcurrencyGroup, MemberRun } from '#core/group/group.ts';
 import { SLOT_ANNOTATION } from '#core/object/annotations.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { itemsAt } from '#core/object/value-at.ts';
@@ -51,7 +50,7 @@ function recordedTurn(member: KubeObject, ofRuns: readonly Turn[] = []): Turn | 
 
 /** The turn that ended last comes first. */
 function turnsOf(group: ConcurrencyGroup): readonly Turn[] {
-  return memoized(knownTurns, group, () => {
+  return knownTurns.getOrInsertComputed(group, () => {
     const ofRuns = group.runs().map(turnOfRun);
     const byMember = Map.groupBy(ofRuns, ({ member }) => member);
     const recorded = group

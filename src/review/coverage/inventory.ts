@@ -3,7 +3,6 @@ import { type Observed, objectsIfRead, objectsOf, typeId } from '#core/model/obs
 import { observedOf, referentsOf } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { CLAIM, type ResourceType, resourceType, STATEFUL_SET } from '#core/object/resource.ts';
 import { podNamesOf } from '#core/object/stateful-set.ts';
@@ -120,7 +119,7 @@ export function inventoryOf({
     const listing = observed.get(id);
     const isPartial = listing?.state === 'read' && (listing.scope ?? listing.incomplete?.size);
     if (isLive && (listing === undefined || listing.state === 'unreadable' || isPartial)) return undefined;
-    return memoized(known, id, () =>
+    return known.getOrInsertComputed(id, () =>
       [listing, extra.get(id)].flatMap(objectsIfRead).map(({ object }) => object),
     );
   };

@@ -8,7 +8,6 @@ import {
 } from '#core/kind/backup-rules.ts';
 import { leavesOf } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { CLAIM } from '#core/object/resource.ts';
 import {
@@ -80,14 +79,14 @@ export function referenceJudge(
 
   const counters = new Map<string, PeerCounter>();
   const countPeers = (reference: BackupReference): Peers => {
-    const count = memoized(counters, peerGroupOf(reference), () => peerCounter(peersOf(reference)));
+    const count = counters.getOrInsertComputed(peerGroupOf(reference), () => peerCounter(peersOf(reference)));
     return { ...count(reference), isShared: new Set(byId(reference).map(scheduleId)).size > 1 };
   };
 
   const indexes = new Map<readonly ObjectKey[], DeclaredKeys>();
   const absenceOf = (reference: BackupReference, key: ObjectKey, replacesDeclared: boolean): Absence => {
     const { role, via, others } = reference;
-    const declared = memoized(indexes, others, () => indexKeys(others));
+    const declared = indexes.getOrInsertComputed(others, () => indexKeys(others));
     const toSibling = (other: ObjectKey): Sibling => ({
       key: other,
       isVisible: other.namespace === '' || other.namespace === key.namespace,
@@ -121,7 +120,7 @@ export function referenceJudge(
   const mistakeOf = (reference: BackupReference, key: ObjectKey): Mistake | undefined => {
     const replacesDeclared = formerBySlot(reference).some(wasFound);
     const judge = () => ({ mistake: findMistake(absenceOf(reference, key, replacesDeclared)) });
-    return memoized(mistakes, `${reference.id} ${replacesDeclared}`, judge).mistake;
+    return mistakes.getOrInsertComputed(`${reference.id} ${replacesDeclared}`, judge).mistake;
   };
 
   /** An agent that the operator's own chart installs is missing if the manifests have that operator without it. */

@@ -10,7 +10,6 @@ import {
 import type { BaseKind } from '#core/kind/kind.ts';
 import { incompleteReason, listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { CLAIM, type ResourceType } from '#core/object/resource.ts';
 import type { CoverageReason } from './coverage.ts';
@@ -131,7 +130,7 @@ export function unknownBackupFinder(
   const unread = new Map<string, string | undefined>();
   return (key) => {
     const { namespace, name } = key;
-    const message = memoized(unread, namespace, () =>
+    const message = unread.getOrInsertComputed(namespace, () =>
       kinds.map((kind) => unreadOf(kind, namespace)).find(Boolean),
     );
     if (message !== undefined) return { reason: 'Unreadable', message };

@@ -1,7 +1,6 @@
 /** Keeps the cost of judging one absent reference from growing with the number of backups. */
 
 import type { BackupReference } from '#core/kind/backup-rules.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { Peers } from '#review/references/absence.ts';
 import { indexNames, type NameIndex } from '#review/references/name-index.ts';
@@ -45,7 +44,7 @@ export function peerCounter(peers: readonly BackupReference[]): PeerCounter {
   const byOperator = new Map<string | undefined, TargetIds>();
   return (reference) => {
     const operator = operatorOf(reference);
-    const ofOperator = memoized(byOperator, operator, () =>
+    const ofOperator = byOperator.getOrInsertComputed(operator, () =>
       targetIds(peers.filter((one) => operatorOf(one) === operator)),
     );
     const countOthers = (ids: ReadonlySet<string>): number => ids.size - Number(ids.has(reference.id));

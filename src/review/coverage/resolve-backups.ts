@@ -9,7 +9,6 @@ import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { absentSources, placeOf, undeclaredData } from './absent-sources.ts';
 import { type BackupSchedule, type Coverage, isCertainBackup } from './coverage.ts';
@@ -55,7 +54,7 @@ const keysByList = new WeakMap<readonly KubeObject[], readonly ObjectKey[]>();
 
 /** The references that share a list also share its index. */
 function sharedKeys(objects: readonly KubeObject[]): readonly ObjectKey[] {
-  return memoized(keysByList, objects, () => objects.map(keyOf));
+  return keysByList.getOrInsertComputed(objects, () => objects.map(keyOf));
 }
 
 /** Returns the references of a schedule, with one for each source that it names. */

@@ -4,7 +4,6 @@ import { type FieldDiff, pointerKeys } from '#core/change/field-diff.ts';
 import { withoutKnownSecrets } from '#core/mask/known-secrets.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { Json } from '#core/object/object.ts';
 import type { ManifestEdit } from '#review/diff/compare/fields/manifest-edit.ts';
 import type { Diff, ReferentDiff, ScheduleDiff } from './diff.ts';
@@ -23,7 +22,7 @@ interface WordRedactor {
 }
 
 function redactWord(word: string, { isTracked, shown, hidden }: WordRedactor): string {
-  return memoized(shown, word, () => {
+  return shown.getOrInsertComputed(word, () => {
     if (word.startsWith('(masked ') || isTracked(word)) return word;
     return `(not in Git ${hidden.push(word)})`;
   });

@@ -1,7 +1,7 @@
 /** Looks up the objects that a set of manifests declares. Only the kinds that are asked for are parsed. */
 
 import type { Manifest } from '#core/model/manifest.ts';
-import { lazy, memoized } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { Need } from '#core/run/start-problem.ts';
 import type { Lookup } from '#health/next-run/needs.ts';
@@ -87,7 +87,7 @@ export function indexDeclarations(side: Inventory, rules: ReferenceRules): Decla
   const byKind = new Map<string, KindIndex>();
   const needs = new Map<Manifest, readonly Need[]>();
   const ofKind: Declarations['ofKind'] = (cluster, kind) =>
-    memoized(byKind, `${cluster} ${kind}`, () => {
+    byKind.getOrInsertComputed(`${cluster} ${kind}`, () => {
       const kinds = kind === 'Secret' ? rules.secretKinds : [kind];
       const sources = side.all.filter((one) => one.cluster === cluster && kinds.includes(one.key.kind));
       return indexKind(sources.flatMap((one) => declaredBy(one, rules)));
@@ -97,7 +97,7 @@ export function indexDeclarations(side: Inventory, rules: ReferenceRules): Decla
     schedules: side.all.filter(({ key }) => rules.scheduleNeeds.has(key.kind)),
     workloads: side.all.filter(({ key }) => WORKLOADS.includes(key.kind)),
     needsOf: (user) =>
-      memoized(needs, user, () => {
+      needs.getOrInsertComputed(user, () => {
         const list = rules.scheduleNeeds.get(user.key.kind) ?? workloadNeeds;
         return list(user)
           .map((need) => ({ namespace: user.key.namespace, ...need }))

@@ -2,7 +2,6 @@
 
 import type { Manifest } from '#core/model/manifest.ts';
 import { leavesOf, type Scalar, type UnusedDeclaration } from '#core/model/unresolved.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';
 import { isReferenceTo, type UnrenderedInput } from '#review/coverage/unrendered.ts';
@@ -86,8 +85,8 @@ function usesOf(cluster: string, { group, kind }: ObjectKey, declarations: Decla
 }
 
 function peersOf(user: Manifest, key: ObjectKey, declarations: Declarations): Peers {
-  const known = memoized(peersBySide, declarations, () => new Map());
-  const lookUp = memoized(known, `${user.cluster} ${key.kind}`, () =>
+  const known = peersBySide.getOrInsertComputed(declarations, () => new Map());
+  const lookUp = known.getOrInsertComputed(`${user.cluster} ${key.kind}`, () =>
     indexPeers(usesOf(user.cluster, key, declarations)),
   );
   return lookUp(user, key);
@@ -98,7 +97,7 @@ function indexWorkloads({ workloads }: Declarations): ReadonlyMap<Scalar, Readon
   const byValue = new Map<Scalar, Set<Manifest>>();
   for (const workload of workloads)
     for (const { value } of leavesOf(workload.value['spec'] ?? null))
-      memoized(byValue, value, () => new Set()).add(workload);
+      byValue.getOrInsertComputed(value, () => new Set()).add(workload);
   return byValue;
 }
 
@@ -106,7 +105,9 @@ function indexWorkloads({ workloads }: Declarations): ReadonlyMap<Scalar, Readon
 function isUsedByRunningPod(key: ObjectKey, set: ManifestSet): boolean {
   const isInNamespace = (namespace: string | undefined): boolean =>
     key.namespace === '' || (namespace ?? key.namespace) === key.namespace;
-  const byValue = memoized(workloadsBySide, set.declarations, () => indexWorkloads(set.declarations));
+  const byValue = workloadsBySide.getOrInsertComputed(set.declarations, () =>
+    indexWorkloads(set.declarations),
+  );
   const workloads = [...(byValue.get(key.name) ?? [])];
   if (workloads.some((one) => isInNamespace(one.key.namespace) && refersTo(one, key))) return true;
   return set.unrendered().some((one) => isInNamespace(one.destination) && one.uses(key));

@@ -1,6 +1,6 @@
 /** Finds similar names among thousands, without comparing each one. */
 
-import { lazy } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import { MAX_TYPOS } from '#core/text/nearest-name.ts';
 
 /** Comparing this many names is cheaper than splitting them further. */

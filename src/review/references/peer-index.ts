@@ -1,7 +1,6 @@
 /** Counts how many of the objects that pods need are declared. That shows whether a team keeps their kind in Git. */
 
 import type { Manifest } from '#core/model/manifest.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { isSameObject } from '#review/merge/inventory.ts';
 import type { Peers } from './absence.ts';
@@ -19,7 +18,7 @@ export type PeerLookup = (user: Manifest, wanted: ObjectKey) => Peers;
 function nameCounter(uses: readonly Use[]): (wanted: ObjectKey) => number {
   const namespacesByName = new Map<string, Set<string>>();
   for (const { name, user } of uses)
-    memoized(namespacesByName, name, () => new Set()).add(user.key.namespace);
+    namespacesByName.getOrInsertComputed(name, () => new Set()).add(user.key.namespace);
   return ({ name, namespace }) => {
     const namespaces = namespacesByName.get(name);
     const isOnlyWanted = namespaces?.size === 1 && namespaces.has(namespace);

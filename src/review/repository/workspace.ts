@@ -3,7 +3,6 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { availableParallelism, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import pLimit from 'p-limit';
-import { memoized } from '#core/object/memoized.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { type ProgramOptions, runProgram } from '#source/run-program.ts';
 import { openResultCache } from './builders/result-cache.ts';
@@ -103,7 +102,7 @@ export function openWorkspace(options: WorkspaceOptions, repository: string): Wo
   let done = 0;
   let isClosed = false;
 
-  const once = <T>(key: string, compute: () => T): T => memoized(results, key, compute) as T;
+  const once = <T>(key: string, compute: () => T): T => results.getOrInsertComputed(key, compute) as T;
 
   const start: Workspace['run'] = async (
     { name, commands, install },

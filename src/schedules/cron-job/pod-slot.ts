@@ -1,6 +1,5 @@
 import { SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { textAt, textMembers } from '#core/object/value-at.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
@@ -22,7 +21,7 @@ export function withPodSlot(job: KubeObject, slot: Instant): KubeObject {
   const { spec } = job;
   if (!isObject(spec)) return job;
   const { template } = spec;
-  if (!isObject(template) || !memoized(readingTemplates, template, () => readsSlot(template.spec)))
+  if (!isObject(template) || !readingTemplates.getOrInsertComputed(template, () => readsSlot(template.spec)))
     return job;
   const given = isObject(template.metadata) ? template.metadata : {};
   const annotations = { ...textMembers(given.annotations), [SLOT_ANNOTATION]: formatInstant(slot) };

@@ -26,7 +26,7 @@ function sizesIn(stdout: Uint8Array): ReadonlyMap<string, number> {
 /** Parses `git cat-file --batch` output: a header line, the bytes and a newline for each blob. */
 function contentsIn(stdout: Uint8Array): ReadonlyMap<string, Uint8Array> {
   const contents = new Map<string, Uint8Array>();
-  for (let start = 0; start < stdout.length; ) {
+  for (let start = 0; start < stdout.length;) {
     const end = stdout.indexOf(0x0a, start);
     if (end < 0) break;
     const [id = '', type, size] = new TextDecoder().decode(stdout.subarray(start, end)).split(' ');

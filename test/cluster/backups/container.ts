@@ -3,7 +3,6 @@ import { chmod, copyFile, link, mkdir, mkdtemp, readFile, realpath, rm, writeFil
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa, execaSync } from 'execa';
-import { memoized } from '#core/object/memoized.ts';
 import { locate, PATH, UNPRIVILEGED } from './services.ts';
 
 type KeyRef = { name: string; key: string };
@@ -110,7 +109,7 @@ async function buildRcloneImage(parent: string): Promise<string> {
 /** In a test run, the pods share their image. A benchmark or a recording builds it in the pod's directory. */
 function rcloneImage(root: string): Promise<string> {
   const parent = process.env['MINUTEHAND_TEST_RUN'] ?? root;
-  return memoized(rcloneImages, parent, () => buildRcloneImage(parent));
+  return rcloneImages.getOrInsertComputed(parent, () => buildRcloneImage(parent));
 }
 
 /** Returns the files of a Secret or downward API volume. Treats every Secret as optional. */

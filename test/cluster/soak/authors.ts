@@ -176,7 +176,7 @@ function cellOf({ index, schedules }: CellWish, dice: SeededRandom, wish: Genera
 
 function cells(count: number, dice: SeededRandom, wish: GeneratorOptions): readonly ScheduleGroup[] {
   const made: ScheduleGroup[] = [];
-  for (let left = count; left > 0; ) {
+  for (let left = count; left > 0;) {
     const schedules = left > 1 && dice.chance(0.25) ? 2 : 1;
     made.push(cellOf({ index: made.length, schedules }, dice, wish));
     left -= schedules;

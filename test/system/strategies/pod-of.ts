@@ -1,7 +1,6 @@
 import { resolveTarget } from '#backups/database/target.ts';
 import { renderJobSpec } from '#backups/driver/job/job.ts';
 import { renderTemplate } from '#backups/driver/templates/template.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import type { PodSpec } from '#test/cluster/backups/container.ts';
 import { shippedStrategy } from '#tools/gen/strategies.ts';
@@ -18,7 +17,7 @@ export function podOf(
   template: string,
   variables: JsonObject,
   standIns: Record<string, string>,
-  spec = memoized(strategies, strategy, () => shippedStrategy(strategy)),
+  spec = strategies.getOrInsertComputed(strategy, () => shippedStrategy(strategy)),
 ): PodSpec {
   const parameters = (variables['Parameters'] ?? {}) as Record<string, string>;
   const application = {

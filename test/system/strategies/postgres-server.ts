@@ -3,7 +3,6 @@ import { chmod, copyFile, cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/p
 import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
 import { execa } from 'execa';
-import { memoized } from '#core/object/memoized.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
 import { preparedDirectory } from '#test/support/prepared-directory.ts';
@@ -45,7 +44,9 @@ async function install(version: number, root: string, options: ServerOptions): P
   // The servers of a test run share a copy, if its path fits into the programs.
   const shared = process.env['MINUTEHAND_TEST_RUN'] ?? root;
   const parent = !hasOwnPrograms && `${shared}/XXXXXX`.length <= prefix.length ? shared : root;
-  const copy = await memoized(installations, `${parent} ${prefix}`, () => copyInstallation(prefix, parent));
+  const copy = await installations.getOrInsertComputed(`${parent} ${prefix}`, () =>
+    copyInstallation(prefix, parent),
+  );
   return `${copy}/bin:/usr/bin:/bin`;
 }
 

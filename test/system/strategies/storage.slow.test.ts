@@ -7,7 +7,6 @@ import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { type ArtifactState, artifactLossInMessage } from '#backups/storage/artifact-state.ts';
-import { memoized } from '#core/object/memoized.ts';
 import { runContainers, type Secrets } from '#test/cluster/backups/container.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
@@ -125,7 +124,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   /** A copy of an uploaded Backup, by default in a namespace of its own. An upload starts rclone a dozen times. */
   async function stored(destination = 's3', secrets?: Secrets, name?: string, namespace?: string) {
     const key = JSON.stringify([destination, secrets, name]);
-    const original = await memoized(originals, key, () =>
+    const original = await originals.getOrInsertComputed(key, () =>
       uploaded(backupOn(destination, {}, undefined, name), secrets),
     );
     const copy = backupOn(destination, {}, namespace, name);

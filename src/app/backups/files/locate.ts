@@ -22,7 +22,6 @@ import {
 } from '#backups/storage/artifact-uri.ts';
 import { LOCAL_TYPES, typeOfStore } from '#backups/storage/bucket.ts';
 import { maskText, newMask } from '#core/mask/mask.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { StorageDirectory } from '#source/backup-storage.ts';
 
@@ -117,7 +116,7 @@ export async function artifactLocator(session: Session, host: StorageOptions): P
       file: artifactFile(uri),
       layout,
       parameters,
-      open: () => memoized(opened, id, () => open(directory, backup, layout.secrets)),
+      open: () => opened.getOrInsertComputed(id, () => open(directory, backup, layout.secrets)),
     };
   };
 }

@@ -9,7 +9,7 @@ import type { Session } from '#app/session/load/session.ts';
 import type { OpenedStore } from '#app/session/ports.ts';
 import { notice } from '#app/session/result.ts';
 import { keyId, keyIn, keyOf, keyText } from '#core/object/key.ts';
-import { lazy } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
 import { textMember } from '#core/object/value-at.ts';

@@ -160,7 +160,7 @@ export async function readNextRuns(
   // A failed read can hide a doubt. If that check counted as complete, the next one would take the doubt for new.
   const withFailedRead = new Set<string>();
   const reuse = rehearsalCache(reader);
-  for (let open = checks; open.length > 0; ) {
+  for (let open = checks; open.length > 0;) {
     open = open.filter(({ entry, id, depth }) => {
       const asked = reader.pending();
       const failed = reader.failedAnswers();

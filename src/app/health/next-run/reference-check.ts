@@ -8,7 +8,7 @@ import { type Observed, objectsOf } from '#core/model/observed.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import { lazy } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import type { JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { StartProblem } from '#core/run/start-problem.ts';
 import type { Lookup } from '#health/next-run/needs.ts';

@@ -5,7 +5,6 @@ import { referred, searchId } from '#app/tick/read-for-drivers.ts';
 import type { LabelledReference } from '#core/kind/driver.ts';
 import { incompleteReason, typeId } from '#core/model/observed.ts';
 import type { ReferentList } from '#core/model/referents.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Store } from '#store/port.ts';
 
@@ -47,7 +46,7 @@ export function sharedLists(store: Store): SharedLists {
     const count = demand.get(typeId(type))?.size ?? 0;
     if (count <= FEW_NAMESPACES || !isWholeNamespace(reference)) return undefined;
     const atMost = count * OBJECTS_PER_NAMESPACE;
-    const byNamespace = await memoized(shared, typeId(type), () => listAll(store, type, atMost));
+    const byNamespace = await shared.getOrInsertComputed(typeId(type), () => listAll(store, type, atMost));
     return byNamespace(namespace);
   }
 
@@ -58,8 +57,8 @@ export function sharedLists(store: Store): SharedLists {
   return {
     expect: (references) => {
       for (const { type, namespace } of references.filter(isWholeNamespace))
-        memoized(demand, typeId(type), () => new Set<string>()).add(namespace);
+        demand.getOrInsertComputed(typeId(type), () => new Set<string>()).add(namespace);
     },
-    list: (reference) => memoized(lists, searchId(reference), () => read(reference)),
+    list: (reference) => lists.getOrInsertComputed(searchId(reference), () => read(reference)),
   };
 }

@@ -3,7 +3,7 @@
 import type { Config, SinkSettings } from '#app/session/config/config.ts';
 import { readSelector } from '#app/session/config/parsers.ts';
 import { keyOf } from '#core/object/key.ts';
-import { lazy } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { matchesGlob } from '#core/text/name-glob.ts';
 import type { HealthObservation } from '#health/notify/observation.ts';

@@ -198,7 +198,7 @@ function evidenceReader(
     const pods = new Map(
       await mapLimited([...wantedPods], LISTS_AT_ONCE, async ([id, { namespace, label, values }]) => {
         const byName = new Map<string, KubeObject>();
-        for (const rest = [...values]; rest.length > 0; ) {
+        for (const rest = [...values]; rest.length > 0;) {
           const anyOf = { label, values: rest.splice(0, VALUES_PER_LIST) };
           const found = await listPods(namespace, anyOf);
           if (found === undefined) return [id, undefined] as const;

@@ -2,7 +2,7 @@
 
 import { REFERENCE_RULES } from '#app/health/next-run/reference-rules.ts';
 import type { Manifest } from '#core/model/manifest.ts';
-import { lazy } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { inspectUnrendered } from '#review/coverage/unrendered.ts';
 import type { ReferenceContext } from '#review/merge/missing-references.ts';

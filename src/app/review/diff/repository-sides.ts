@@ -16,7 +16,7 @@ import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isRepositoryError, type UnresolvedInput } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
-import { lazy } from '#core/object/memoized.ts';
+import { lazy } from '#core/object/lazy.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { withPartialChanges } from '#review/diff/compare/unresolved/partial-changes.ts';
 import {

@@ -25,7 +25,6 @@ import { SPEC_HASH_ANNOTATION } from '#backups/driver/resources.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { DriverInput, LabelledReference, OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import { sameValue } from '#core/object/canonical.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
@@ -54,7 +53,7 @@ function isSameBackup(a: KubeObject, b: KubeObject): boolean {
 /** The scheduled BackupJobs of the same Plan, application and class, newest first. */
 function seriesOf(backupJob: KubeObject, { referents }: DriverInput): readonly Scheduled[] {
   const known = referents.known(BACKUP_JOB, backupJob.metadata.namespace ?? '');
-  const groups = memoized(byPlan, known, () => Map.groupBy(known, (one) => controllerOf(one)?.uid));
+  const groups = byPlan.getOrInsertComputed(known, () => Map.groupBy(known, (one) => controllerOf(one)?.uid));
   const series: Scheduled[] = [];
   for (const object of groups.get(controllerOf(backupJob)?.uid) ?? []) {
     const slot = scheduledSlotOf(object);

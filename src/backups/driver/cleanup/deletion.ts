@@ -29,7 +29,6 @@ import type { Observation } from '#backups/storage/artifact-state.ts';
 import type { Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
 import type { EventDraft } from '#core/kind/kind.ts';
 import { orderDelete } from '#core/kind/order-parts.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { shell } from '#core/text/shell-quote.ts';
@@ -60,7 +59,7 @@ const failedJobsByGroup = new WeakMap<BackupGroup, readonly KubeObject[]>();
 
 /** The Plan's failed delete Jobs, newest first. */
 function failedJobs(group: BackupGroup, live: Live): readonly KubeObject[] {
-  return memoized(failedJobsByGroup, group, () => {
+  return failedJobsByGroup.getOrInsertComputed(group, () => {
     const jobs = backupsToDelete(group).flatMap((backup) => ownArtifactJobs(backup, 'delete', live));
     return newestFirst(jobs.filter((job) => jobPhase(job) === 'failed'));
   });

@@ -2,7 +2,6 @@ import * as z from 'zod/mini';
 import { JOB_PARAMETER, type Parameters } from '#backups/api/parameters.ts';
 import { JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
 import { isObject } from '#core/object/canonical.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { memberAt, objectAt, textMember } from '#core/object/value-at.ts';
@@ -97,8 +96,8 @@ const scriptUses = new WeakMap<Scripts, Map<string, readonly string[]>>();
 
 /** Searches each script of a strategy once, however many Jobs use it. */
 function scriptsUsedBy(user: string, scripts: Scripts): readonly string[] {
-  const known = memoized(scriptUses, scripts, () => new Map<string, readonly string[]>());
-  return memoized(known, user, () =>
+  const known = scriptUses.getOrInsertComputed(scripts, () => new Map<string, readonly string[]>());
+  return known.getOrInsertComputed(user, () =>
     Object.keys(scripts).filter((name) => scripts[user]?.includes(`/${name}`)),
   );
 }

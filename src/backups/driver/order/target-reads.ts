@@ -9,7 +9,6 @@ import { jobSettingsOf } from '#backups/driver/job/pod-settings.ts';
 import type { JobBackupStrategySpec } from '#backups/driver/strategy.ts';
 import type { LabelledReference, Live } from '#core/kind/driver.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { CLAIM } from '#core/object/resource.ts';
 import { itemsAt, memberAt } from '#core/object/value-at.ts';
@@ -26,7 +25,9 @@ interface Start {
 const templateTexts = new WeakMap<JobBackupStrategySpec, string>();
 
 function usesVariable(strategy: JobBackupStrategySpec, variable: string): boolean {
-  const text = memoized(templateTexts, strategy, () => JSON.stringify({ ...strategy, scripts: undefined }));
+  const text = templateTexts.getOrInsertComputed(strategy, () =>
+    JSON.stringify({ ...strategy, scripts: undefined }),
+  );
   return text.includes(variable);
 }
 

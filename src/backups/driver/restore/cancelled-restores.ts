@@ -7,7 +7,6 @@ import { RESTORE_IN_PROGRESS, RESTORE_JOB_LABEL, TARGET_ANNOTATION } from '#back
 import { wasUsedByRestore } from '#backups/restore/past-restores.ts';
 import type { DriverInput, LabelledReference, OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { textMember } from '#core/object/value-at.ts';
 import { parseInstant } from '#core/time/instant.ts';
@@ -24,7 +23,7 @@ export function restorePodReads(
   const backups = referents.inNamespace(BACKUP, namespace);
   const mayHavePods =
     backups.state !== 'read' ||
-    memoized(hasRestores, backups.objects, () => backups.objects.some(wasUsedByRestore));
+    hasRestores.getOrInsertComputed(backups.objects, () => backups.objects.some(wasUsedByRestore));
   return mayHavePods ? [{ type: POD, namespace, labels: { [MODE_LABEL]: 'restore' } }] : [];
 }
 

@@ -15,7 +15,6 @@ import type { EventDraft } from '#core/kind/kind.ts';
 import { orderCreate } from '#core/kind/order-parts.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { truncateWithHash } from '#core/object/label-value.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerKeys, controllerReference, isControlledBy } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
@@ -110,7 +109,7 @@ export function ownArtifactJobs(backup: KubeObject, mode: ArtifactMode, live: Li
   const jobs = live.labelled(artifactJobsOf(backup, mode));
   const { uid } = backup.metadata;
   if (jobs.state !== 'read' || uid === undefined) return [];
-  const byOwner = memoized(jobsByOwner, jobs.objects, () =>
+  const byOwner = jobsByOwner.getOrInsertComputed(jobs.objects, () =>
     Map.groupBy(jobs.objects, (job) => controllerKeys(job)[0]),
   );
   return byOwner.get(uid) ?? [];

@@ -15,7 +15,6 @@ import {
 } from 'liquidjs';
 import type { Rendered, RenderTemplate } from '#core/kind/driver.ts';
 import { isObject } from '#core/object/canonical.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { type VariableReads, type WatchedVariables, watchVariables } from './variable-reads.ts';
 
@@ -315,7 +314,7 @@ const knownTemplates = new Map<string, KnownTemplate>();
 
 /** Throws, and keeps nothing, if the template is invalid or too long. */
 function parseOnce(template: string): KnownTemplate {
-  return memoized(knownTemplates, template, () => {
+  return knownTemplates.getOrInsertComputed(template, () => {
     const parsed = ENGINE.parse(template);
     if (knownTemplates.size >= MAX_KNOWN) knownTemplates.clear();
     return { parsed };

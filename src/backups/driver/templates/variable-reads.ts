@@ -1,6 +1,5 @@
 /** Records which variables a rendering reads, however the template reaches them. */
 
-import { memoized } from '#core/object/memoized.ts';
 import type { JsonObject } from '#core/object/object.ts';
 
 /** Everything that a rendering can have learned from its variables. */
@@ -19,7 +18,8 @@ export interface WatchedVariables {
 export function watchVariables(variables: JsonObject): WatchedVariables {
   const names = JSON.stringify(Object.keys(variables));
   const texts = new Map<string, string>();
-  const jsonOf = (name: string): string => memoized(texts, name, () => JSON.stringify(variables[name]) ?? '');
+  const jsonOf = (name: string): string =>
+    texts.getOrInsertComputed(name, () => JSON.stringify(variables[name]) ?? '');
 
   function record(render: (scope: JsonObject) => void): VariableReads {
     const read = new Set<string>();

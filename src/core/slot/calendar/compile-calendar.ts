@@ -1,5 +1,4 @@
 import { CRON_ANNOTATION, EXCEPT_ANNOTATION } from '#core/object/annotations.ts';
-import { memoized } from '#core/object/memoized.ts';
 import { NO_FIELDS } from '#core/slot/fields.ts';
 import type { TimingProblem } from '#core/slot/problem.ts';
 import type { CompiledTiming, Timing } from '#core/slot/timing.ts';
@@ -45,7 +44,7 @@ const values = new Map<string, SplitValue>();
 
 function splitValue(value: string): SplitValue {
   if (values.size > MAX_CACHED_VALUES) values.clear();
-  return memoized(values, value, () => {
+  return values.getOrInsertComputed(value, () => {
     const entries = splitEntries(value);
     return { entries, text: entries.map(({ text }) => text).join('; ') };
   });

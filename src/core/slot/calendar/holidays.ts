@@ -3,7 +3,6 @@
  * calendar. If Monday 3 May is a holiday, `B#1` moves to Tuesday 4 May.
  */
 
-import { memoized } from '#core/object/memoized.ts';
 import type { BusinessDay } from '#core/slot/business-day.ts';
 import { countDays, DAY_MINUTES } from '#core/slot/local-time.ts';
 import type { Timing } from '#core/slot/timing.ts';
@@ -34,7 +33,7 @@ function holidayRulesOf(exclusions: readonly Exclusion[]): HolidayRules {
   const bitsByMonth = new Map<number, number>();
   return {
     holidaysIn: (firstDay, length) =>
-      memoized(bitsByMonth, firstDay, () => holidayBits(holidays, firstDay, length)),
+      bitsByMonth.getOrInsertComputed(firstDay, () => holidayBits(holidays, firstDay, length)),
   };
 }
 
@@ -57,7 +56,7 @@ function withHolidayRules(line: Timing, rules: HolidayRules): Timing {
 /** Returns the line with business days that move around the holidays among these exclusions. */
 export function withHolidays(line: Timing, exclusions: readonly Exclusion[]): Timing {
   if (exclusions.length === 0 || !hasBusinessDay(line)) return line;
-  const rules = memoized(rulesByExclusions, exclusions, () => holidayRulesOf(exclusions));
+  const rules = rulesByExclusions.getOrInsertComputed(exclusions, () => holidayRulesOf(exclusions));
   return withHolidayRules(line, rules);
 }
 

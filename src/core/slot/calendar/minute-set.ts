@@ -73,7 +73,7 @@ export function coveringExclusion(exclusions: readonly Exclusion[], minute: numb
  * an excluded one, the search passes a whole range or a whole day.
  */
 export function nextInSet(set: MinuteSet, from: number, end: number): number {
-  for (let at = from; at < end; ) {
+  for (let at = from; at < end;) {
     let match = end;
     for (const pattern of set.patterns) match = Math.min(match, nextLocalMatch(pattern, at, match));
     if (match >= end) break;
@@ -93,7 +93,7 @@ export function nextInSet(set: MinuteSet, from: number, end: number): number {
 
 /** Returns the set's last minute in [end, from], or -Infinity. */
 export function previousInSet(set: MinuteSet, from: number, end: number): number {
-  for (let at = from; at >= end; ) {
+  for (let at = from; at >= end;) {
     let match = end - 1;
     for (const pattern of set.patterns) match = Math.max(match, previousLocalMatch(pattern, at, end));
     if (match < end) break;

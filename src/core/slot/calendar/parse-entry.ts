@@ -1,4 +1,3 @@
-import { memoized } from '#core/object/memoized.ts';
 import { splitWords } from '#core/slot/blanks.ts';
 import { CALENDAR_DIALECT, type DstRule } from '#core/slot/dialect.ts';
 import { hasCountedDay } from '#core/slot/extended-days.ts';
@@ -80,7 +79,9 @@ const patterns = new Map<string, Timing | EntryProblem>();
 
 function compilePattern(expression: string, zone: string, dst: DstRule): Timing | EntryProblem {
   if (patterns.size > MAX_CACHED_PATTERNS) patterns.clear();
-  return memoized(patterns, `${dst} ${zone} ${expression}`, () => compileUncached(expression, zone, dst));
+  return patterns.getOrInsertComputed(`${dst} ${zone} ${expression}`, () =>
+    compileUncached(expression, zone, dst),
+  );
 }
 
 const HASHED_HOUR = /^\S+\s+H/;

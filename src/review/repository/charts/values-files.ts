@@ -1,7 +1,6 @@
 /** Finds the values files of the charts in a repository by their content, and the order in which they are layered. */
 
 import { posix } from 'node:path';
-import { memoized } from '#core/object/memoized.ts';
 import { isValuesVariant } from '#review/repository/builders/helm.ts';
 import {
   ancestors,
@@ -69,7 +68,7 @@ export function chartFinder(
     if (CHART_PART.test(inner) || (keys.includes('apiVersion') && keys.includes('kind'))) return undefined;
     const [best, second] = (around === undefined ? charts : [around])
       .flatMap((chart) => {
-        const own = memoized(known, chart, () => knownKeys(chart, checkout));
+        const own = known.getOrInsertComputed(chart, () => knownKeys(chart, checkout));
         const share = keys.filter((key) => own.has(key)).length / keys.length;
         const isNamed = `/${file}`.replaceAll('.', '/').includes(`/${posix.basename(chart)}/`);
         const nearness = ancestors(chart).filter((one) => isWithin(one, file)).length / 1000;

@@ -1,6 +1,5 @@
 import { posix } from 'node:path';
 import { leavesOf, PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { Json } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
 import { fieldAt, scalarTextAt, scalarTextsAt } from '#core/object/value-at.ts';
@@ -183,7 +182,7 @@ export async function findOverlays(files: readonly string[], context: WalkContex
       ...patches,
     ]) {
       const path = joinPaths(directory, reference);
-      memoized(parents, findKustomizationFile(path, context.checkout) ?? path, () => []).push(file);
+      parents.getOrInsertComputed(findKustomizationFile(path, context.checkout) ?? path, () => []).push(file);
     }
   }
   const above = (file: string): readonly string[] => {
@@ -317,7 +316,7 @@ function destinations(
       joinPaths('.', String(value).replace(/[^/]*(?:\{\{|\*).*/s, '')),
     );
     for (const path of paths.filter((one) => one !== '.' && checkout.isDirectory(one)))
-      memoized(found, path, () => new Set()).add(namespace);
+      found.getOrInsertComputed(path, () => new Set()).add(namespace);
   }
   return found;
 }

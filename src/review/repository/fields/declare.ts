@@ -5,7 +5,6 @@
 
 import * as z from 'zod/mini';
 import { isObject } from '#core/object/canonical.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { buildFailed } from '#review/repository/errors.ts';
 
@@ -59,8 +58,10 @@ function safeParseCached<T extends z.ZodMiniType>(
   value: Json | undefined,
 ): z.util.SafeParseResult<z.output<T>> {
   if (!isObject(value)) return schema.safeParse(value);
-  const known = memoized(results, value, () => new Map());
-  return memoized(known, schema, () => schema.safeParse(value));
+  const known = results.getOrInsertComputed(value, () => new Map());
+  return known.getOrInsertComputed(schema, () => schema.safeParse(value)) as z.util.SafeParseResult<
+    z.output<T>
+  >;
 }
 
 /** Parses a value, or throws a build error that names the invalid field. */

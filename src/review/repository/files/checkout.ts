@@ -1,5 +1,4 @@
 import { isAbsolute, join, posix, relative, sep } from 'node:path';
-import { memoized } from '#core/object/memoized.ts';
 import { decodeText } from '#core/text/decode-text.ts';
 import { buildFailed, RepositoryError } from '#review/repository/errors.ts';
 import type { Tree, TreeEntry } from '#source/files/tree.ts';
@@ -95,7 +94,7 @@ export function openCheckout(
   }
 
   function list(parent: string, entries: readonly TreeEntry[]): void {
-    const paths = memoized(children, parent, () => []);
+    const paths = children.getOrInsertComputed(parent, () => []);
     for (const { name, type } of entries.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
       const path = parent === '.' ? name : `${parent}/${name}`;
       if (!SKIPPED_NAMES.includes(name) && !isIgnored(path)) add(path, type, paths);
@@ -136,7 +135,7 @@ export function openCheckout(
     throw buildFailed(`${file} is not a regular file of at most ${defaultLimits.fileBytes} bytes`);
   }
 
-  const bytes = (file: string): Buffer => memoized(contents, file, () => read(file));
+  const bytes = (file: string): Buffer => contents.getOrInsertComputed(file, () => read(file));
   list('.', tree.entries(root));
   return {
     files: [...files],

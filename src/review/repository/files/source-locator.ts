@@ -1,5 +1,4 @@
 import { leavesOf } from '#core/model/unresolved.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { FieldPath, Json, Place } from '#core/object/object.ts';
 import { fieldAt } from '#core/object/value-at.ts';
 import type { RenderedObject } from '#review/repository/walk/rendered-object.ts';
@@ -19,7 +18,7 @@ export function createSourceLocator(checkout: Checkout): SourceLocator {
   const parsed = new Map<string, readonly DataDocument[]>();
   const outlines = new Map<string, readonly { kind: string; name: string; line: number }[]>();
   const documentsOf = (file: string): readonly DataDocument[] =>
-    memoized(parsed, file, () => parseDocuments(file, checkout.text(file)));
+    parsed.getOrInsertComputed(file, () => parseDocuments(file, checkout.text(file)));
 
   /** Lists the kind, name and first line of each document. It searches the text, because templates do not parse. */
   function outline(file: string): readonly { kind: string; name: string; line: number }[] {
@@ -39,7 +38,9 @@ export function createSourceLocator(checkout: Checkout): SourceLocator {
 
   function start({ document: { file }, key, parent }: RenderedObject): Place | undefined {
     if (file === undefined) return parent && start(parent);
-    const ofKind = memoized(outlines, file, () => outline(file)).filter(({ kind }) => kind === key.kind);
+    const ofKind = outlines
+      .getOrInsertComputed(file, () => outline(file))
+      .filter(({ kind }) => kind === key.kind);
     const [named] = ofKind
       .filter(({ name }) => key.name.includes(name))
       .sort((a, b) => b.name.length - a.name.length);

@@ -2,7 +2,6 @@ import { posix } from 'node:path';
 import { leavesOf, type UnresolvedInput } from '#core/model/unresolved.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { Json, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { groupOf, type ResourceType } from '#core/object/resource.ts';
 import { textMember } from '#core/object/value-at.ts';
@@ -71,7 +70,7 @@ function describeData(
 function startLinesByFile(objects: readonly SourcedObject[]): Context['evaluated'] {
   const byFile = new Map<string, Set<number>>();
   for (const { file, line } of objects.flatMap(({ placeOf }) => placeOf?.([]) ?? []))
-    memoized(byFile, file, () => new Set()).add(line);
+    byFile.getOrInsertComputed(file, () => new Set()).add(line);
   return byFile;
 }
 

@@ -2,7 +2,6 @@
 
 import { posix } from 'node:path';
 import type { UnusedDeclaration } from '#core/model/unresolved.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { scalarTextAt } from '#core/object/value-at.ts';
 import { isKustomizationFile } from '#review/repository/builders/kustomization-file.ts';
@@ -41,7 +40,7 @@ function findUnlisted(
   checkout: Checkout,
   isUsed: (file: string) => boolean,
 ): string | undefined {
-  const unlisted = memoized(unlistedByBuild, user.inputs, () =>
+  const unlisted = unlistedByBuild.getOrInsertComputed(user.inputs, () =>
     [...user.inputs]
       .filter(isKustomizationFile)
       .flatMap((file) => checkout.children(posix.dirname(file)))

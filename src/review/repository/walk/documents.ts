@@ -1,6 +1,5 @@
 import { parse } from 'yaml';
 import type { UnresolvedReason } from '#core/model/unresolved.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
 import { cronExpressionsIn } from '#core/text/cron-pattern.ts';
@@ -87,7 +86,7 @@ export function parseValue(text: string, name: string): Json {
 
 export function parseMap(text: string, name: string, workspace: Workspace): JsonObject {
   const byText = workspace.once('parsed', () => new Map<string, JsonObject>());
-  return memoized(byText, text, () =>
+  return byText.getOrInsertComputed(text, () =>
     workspace.cached(`parse ${digest(text)}`, () => objectAt(parseValue(text, name))),
   );
 }

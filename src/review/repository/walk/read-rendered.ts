@@ -1,5 +1,4 @@
 import { builtInResource } from '#core/object/built-in-resources.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
 import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
@@ -75,7 +74,7 @@ function identityInHeader(
     `identities ${namespace}`,
     () => new Map<RenderedDocument, Identity | undefined>(),
   );
-  return memoized(known, document, () => {
+  return known.getOrInsertComputed(document, () => {
     const header = headerOf(document.text);
     if (header === undefined) return undefined;
     const { apiVersion, ...metadata } = header;

@@ -1,4 +1,3 @@
-import { memoized } from '#core/object/memoized.ts';
 import { LOOKUP_KINDS } from './documents.ts';
 import type { FindRendered, RenderedObject } from './rendered-object.ts';
 
@@ -23,7 +22,7 @@ export function indexReferents(initial: readonly RenderedObject[]): ReferentInde
       const { kind, name } = object.key;
       if (!LOOKUP_KINDS.includes(kind) && kind !== 'HelmChart') continue;
       for (const key of [ANY_NAME, name])
-        memoized(index, `${object.cluster} ${kind} ${key}`, () => []).push(object);
+        index.getOrInsertComputed(`${object.cluster} ${kind} ${key}`, () => []).push(object);
     }
   }
 

@@ -1,6 +1,5 @@
 import type { RunSource, StatusMessage } from '#core/kind/forecast-kind.ts';
 import { isObject } from '#core/object/canonical.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { JOB_NAME_LABEL, type PodSelector, type Run } from '#core/run/phase.ts';
@@ -156,7 +155,7 @@ export function newRunSource(record: ForecastRecord, settings: RunSettings): Run
     read: ({ metadata: { name, namespace = '' } }, referents) => {
       const listed = referents.inNamespace(type, namespace);
       if (listed.state !== 'read') return listed;
-      const index = memoized(indexes, listed.objects, () =>
+      const index = indexes.getOrInsertComputed(listed.objects, () =>
         Map.groupBy(listed.objects, (run) => shortened(String(namesOf(run)[0]))),
       );
       const own = index.get(shortened(name)) ?? [];

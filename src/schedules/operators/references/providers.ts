@@ -3,7 +3,6 @@
 import { type Chart, type Inventory, isChart, isUncertain } from '#core/kind/backup-rules.ts';
 import { type JsonLeaf, leavesOf } from '#core/model/unresolved.ts';
 import { keyIn, keyOf } from '#core/object/key.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { fieldsAt } from '#schedules/operators/forecast/paths.ts';
 
@@ -150,11 +149,11 @@ const found = new WeakMap<Inventory, Map<string, readonly Provider[] | undefined
 export function providersOf(target: Target, inventory: Inventory): readonly Provider[] | undefined {
   const { group, kind, program, values, matches, except } = target;
   const id = [group, kind, program, values, matches, except].join(' ');
-  const known = memoized(found, inventory, () => new Map());
+  const known = found.getOrInsertComputed(inventory, () => new Map());
   const fits = ({ source }: Provider): boolean =>
     (matches === undefined || matchesIn(source, matches).length > 0) &&
     (except === undefined || matchesIn(source, except).length === 0);
-  return memoized(known, id, () => search(target, inventory)?.filter(fits));
+  return known.getOrInsertComputed(id, () => search(target, inventory)?.filter(fits));
 }
 
 const byName = new WeakMap<readonly Provider[], ReadonlyMap<string, readonly Provider[]>>();
@@ -162,7 +161,7 @@ const byName = new WeakMap<readonly Provider[], ReadonlyMap<string, readonly Pro
 /** Narrows a list of `providersOf` to those whose name may be that of the key. */
 export function candidatesFor(all: readonly Provider[], key: ObjectKey | undefined): readonly Provider[] {
   if (!key?.name) return all;
-  const index = memoized(byName, all, () =>
+  const index = byName.getOrInsertComputed(all, () =>
     Map.groupBy(all, ({ key: { name } }) => (isUncertain(name) ? '' : name)),
   );
   return index.has('') ? all : (index.get(key.name) ?? []);

@@ -10,7 +10,6 @@ import {
   mayEqual,
 } from '#core/kind/backup-rules.ts';
 import { keyId, keyIn, keyOf, keyText } from '#core/object/key.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { FieldPath, Json, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { memberAt, textMember } from '#core/object/value-at.ts';
 import { readLabelSelector } from '#kubernetes/api/label-selector.ts';
@@ -230,8 +229,10 @@ function resolve(rule: ReferenceRule, wanted: Wanted, context: Context): readonl
   const [first] = found;
   if (first === undefined) {
     const isKnown = !lists.includes(undefined) && !isUncertain(common.id);
-    const byRule = memoized(othersByProviders, lists[0] ?? inventory, () => new Map());
-    const others = memoized(byRule, rule, () => lists.flatMap((list = []) => list.map((one) => one.key)));
+    const byRule = othersByProviders.getOrInsertComputed(lists[0] ?? inventory, () => new Map());
+    const others = byRule.getOrInsertComputed(rule, () =>
+      lists.flatMap((list = []) => list.map((one) => one.key)),
+    );
     return [{ ...common, state: isKnown ? 'absent' : 'unknown', others }];
   }
   const usable = found.filter((one) => usability(rule, one, context).obstacle === undefined);

@@ -182,7 +182,7 @@ async function readPages(reading: PagingState, request: PagedListRequest): Promi
   let objects: KubeObject[] = [];
   const tokens = new Set<string>();
   let sent = requestPage(reading, undefined);
-  for (let restarts = 0; restarts <= MAX_RESTARTS; ) {
+  for (let restarts = 0; restarts <= MAX_RESTARTS;) {
     const page = await readPage(sent, request);
     if (page === 'expired') {
       restarts += 1;

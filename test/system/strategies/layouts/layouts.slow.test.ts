@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { memoized } from '#core/object/memoized.ts';
 import { HAS_MOUNTS } from '#test/cluster/backups/container.ts';
 import { LAYOUTS } from '#test/support/layouts.ts';
 import { MISSING_MYSQL } from '#test/system/strategies/contract/mysql-server.ts';
@@ -51,7 +50,7 @@ describeWith(
         'that names the $kind backs up and restores the primary, and connects to no other Service',
         async (reference) => {
           const engine = truth.engine === 'valkey' ? 'redis' : truth.engine;
-          const servers = await memoized(started, engine, START[engine]);
+          const servers = await started.getOrInsertComputed(engine, START[engine]);
           await servers.prepare(truth, data);
           const network = await networkOf(
             layout,

@@ -2,7 +2,6 @@ import { timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { type AnyEntry, triggersOf } from '#core/forecast/entries.ts';
 import { mergedSlots } from '#core/forecast/triggers.ts';
-import { memoized } from '#core/object/memoized.ts';
 import type { SlotRange } from '#core/slot/range.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { linesOf, withoutLowerBound } from '#core/slot/timing.ts';
@@ -57,7 +56,7 @@ export function firingsFinder(window: Window, followerOf: FollowerFinder): Firin
   return (side) => {
     const entry = side?.entry;
     if (entry === undefined || entry.schedule.suspended) return NONE;
-    return memoized(byEntry, entry, () => {
+    return byEntry.getOrInsertComputed(entry, () => {
       const follower = followerOf(entry);
       const found = find(entry);
       return follower === undefined ? found : found.filter(({ slot }) => follower.isReleased(slot));

@@ -10,7 +10,6 @@ import type { Predecessor } from '#core/after/predecessor.ts';
 import { timingOf } from '#core/decide/entry-timing.ts';
 import { type AnyEntry, asDecidedEntry } from '#core/forecast/entries.ts';
 import type { Schedule } from '#core/kind/kind.ts';
-import { memoized } from '#core/object/memoized.ts';
 import { exclusionAt } from '#core/slot/calendar/excluded-time.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
@@ -114,7 +113,8 @@ function openLink(
   }
 
   const starts = new Map<Instant, Start | undefined>();
-  const nextStart = (after: Instant): Start | undefined => memoized(starts, after, () => searchStart(after));
+  const nextStart = (after: Instant): Start | undefined =>
+    starts.getOrInsertComputed(after, () => searchStart(after));
   return { timing, isPaused: suspended, isCutOff, linkAbove, isReleased, nextStart };
 }
 
@@ -127,7 +127,7 @@ export function followerFinder(now: Instant): FollowerFinder {
     const opened = predecessor.read();
     if (opened === undefined) return undefined;
     const { schedule, timing } = opened;
-    return memoized(links, schedule, () => {
+    return links.getOrInsertComputed(schedule, () => {
       const above = predecessor.above();
       return openLink(schedule, timing, above, forecastOf(above), now);
     });
@@ -138,7 +138,7 @@ export function followerFinder(now: Instant): FollowerFinder {
     const timing = timingOf(entry?.decision);
     if (entry?.predecessor === undefined || timing === undefined) return undefined;
     const { schedule, predecessor } = entry;
-    return memoized(links, schedule, () =>
+    return links.getOrInsertComputed(schedule, () =>
       openLink(schedule, timing, predecessor, forecastOf(predecessor), now),
     );
   };
