@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { cronJob, list, policy } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -72,7 +72,7 @@ describe('generated input', () => {
   test('any command line gives a documented exit code, and usage errors print a message', async () => {
     const cwd = await temporaryFolder({ 'a.json': list(cronJob('c'), policy('p')) });
     await fc.assert(
-      fc.asyncProperty(Argv, async (argv) => {
+      fc.property(Argv, async (argv) => {
         const { code, stdout, stderr } = await runMinutehand(argv, { cwd, stdin: '' });
         expect([0, 1, 2, 3, 64]).toContain(code);
         if (code === 64)
@@ -92,7 +92,7 @@ describe('generated input', () => {
       fc.jsonValue(),
     );
     await fc.assert(
-      fc.asyncProperty(spoiled, async ([kind, field, value]) => {
+      fc.property(spoiled, async ([kind, field, value]) => {
         const victim = { ...(kind === 'CronJob' ? cronJob('victim') : policy('victim')), [field]: value };
         const stdin = list(victim, policy('fine', { status: { lastScheduleTime: '2026-06-09T03:00:00Z' } }));
         const argv = ['plan', '-f', '-', '-o', 'json', '--now', '2026-06-10T03:00:10Z'];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { HELM, helmChart, NO_VALIDATION } from '#test/support/helm.ts';
 import { installation } from '#test/support/installation.ts';
@@ -21,7 +21,7 @@ function define(): void {
     const takeRuns = async () =>
       (await kubectl('delete jobs,backupjobs --all -A --wait=false -o name')).match(/(?<=\/)\S+/g) ?? [];
     let started = 0;
-    for (const scenario of fc.sample(scenarios, 4)) {
+    for (const scenario of await fc.sample(scenarios, { numRuns: 4 })) {
       const { config, args: extraArgs, schedules } = scenario;
       const values = JSON.stringify({
         config,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { compactJsonPieces, toJson } from '#render/text/json.ts';
@@ -81,8 +81,8 @@ test('control characters and bidi overrides are written as escapes', () => {
   expect(toYaml(hostile)).toBe('name: "\\u001b[2J\\u202egnp\\u009b\\u007f\\U000e0041"\n');
 });
 
-test('random values round-trip through JSON and YAML output, which has no invisible characters', () => {
-  fc.assert(
+test('random values round-trip through JSON and YAML output, which has no invisible characters', async () => {
+  await fc.assert(
     fc.property(tree, (value) => {
       const want = JSON.parse(JSON.stringify(value));
       const json = toJson(value);

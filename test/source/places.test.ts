@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Document, isCollection, isScalar, parseDocument, stringify } from 'yaml';
 import type { FieldPath, Json, JsonObject, Place } from '#core/object/object.ts';
@@ -93,16 +93,16 @@ function expectSame(text: string, object: JsonObject): void {
 }
 
 describe('parsing a serialized object', () => {
-  it('restores it from YAML with the position of every value', () => {
-    fc.assert(
+  it('restores it from YAML with the position of every value', async () => {
+    await fc.assert(
       fc.property(json, fc.boolean(), (spec, flow) =>
         expectSame(asYaml({ ...HEAD, spec }, flow), { ...HEAD, spec }),
       ),
     );
   });
 
-  it('restores it from JSON with the position of every value', () => {
-    fc.assert(
+  it('restores it from JSON with the position of every value', async () => {
+    await fc.assert(
       fc.property(json, fc.constantFrom(0, 2), (spec, indent) => {
         expectSame(JSON.stringify({ ...HEAD, spec }, null, indent), { ...HEAD, spec });
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { minuteRunName } from '#core/kind/run-fields.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
@@ -75,7 +75,7 @@ describe('generated Plans and BackupJobs', () => {
       const minutes = fc.integer({ min: 0, max: 60 });
       const worlds = minutes.chain((minute) => fc.tuple(someWorldAt(minute), fc.constant(minute)));
       await fc.assert(
-        fc.asyncProperty(worlds, async ([objects, minute]) => {
+        fc.property(worlds, async ([objects, minute]) => {
           const now = instant(NOW + 60 * minute);
           const store = memoryStore({ objects, now });
           await checkBothReadings(store, now, SETTINGS);
@@ -91,7 +91,7 @@ describe('generated Plans and BackupJobs', () => {
     'end with the same BackupJobs after three ticks with staged or full reads',
     async () => {
       await fc.assert(
-        fc.asyncProperty(someWorldAt(0), async (objects) => {
+        fc.property(someWorldAt(0), async (objects) => {
           const names = async (reading: 'whole' | 'needed'): Promise<readonly string[]> => {
             const store = memoryStore({ objects, now: NOW });
             for (const minute of [0, 1, 2])

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { recordedRestores, withRestore } from '#backups/restore/past-restores.ts';
 import { Series } from '#test/backups/support/series.ts';
@@ -238,7 +238,7 @@ const EVENTS = {
   },
 };
 
-test('with any losses, manual backups, restores and imports, the last Backup before an unaccepted loss stays', () => {
+test('with any losses, manual backups, restores and imports, the last Backup before an unaccepted loss stays', async () => {
   const rules = fc.constantFrom('latest=1', 'latest=3', 'daily=2', 'daily=3,weekly=2', 'monthly=2');
   const names = fc.constantFrom('night', 'night', 'night', ...Object.keys(EVENTS));
   const events = fc.array(fc.tuple(names, fc.nat(30)), { maxLength: 40, size: 'max' });
@@ -258,7 +258,7 @@ test('with any losses, manual backups, restores and imports, the last Backup bef
     world.series.own().nights(70).accept().expire();
     expect(world.series.backups.length).toBeLessThanOrEqual(4);
   });
-  fc.assert(property, propertyOptions('losses'));
+  await fc.assert(property, propertyOptions('losses'));
   expect(checked).toBeGreaterThan(1000);
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isOfSameApplication } from '#backups/api/plan-backups.ts';
 import { lossEvidence } from '#backups/plan/loss-evidence.ts';
@@ -57,7 +57,7 @@ function expiresAlone(series: Series, backup): boolean {
 
 test(
   'in random histories, the comparison across renames never makes a Backup expire',
-  () => {
+  async () => {
     const property = fc.property(
       RULES,
       fc.array(NIGHT, { minLength: 8, maxLength: 24 }),
@@ -71,7 +71,7 @@ test(
         }
       },
     );
-    fc.assert(property, propertyOptions('losses'));
+    await fc.assert(property, propertyOptions('losses'));
   },
   TIMEOUT_MS,
 );

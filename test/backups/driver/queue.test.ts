@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assertNoConflictingOrder } from '#app/schedules/order-conflicts.ts';
 import { readyReasonOf } from '#backups/api/ready-reasons.ts';
@@ -273,7 +273,7 @@ const histories = fc.record({
 });
 
 test('with faults and hanging namespaces, the limit holds, and each backup and test runs once', async () => {
-  const property = fc.asyncProperty(histories, async (history) => {
+  const property = fc.property(histories, async (history) => {
     const { limit, plans, hangingMode, isLarge, jobMinutes } = history;
     const crons = plans.map(([namespace, delay], index) => [
       `${namespace}/p${index}`,

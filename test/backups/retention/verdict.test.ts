@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { KEEP_REASONS, VERDICTS } from '#backups/retention/verdict-codes.ts';
 import { AT, FAILED, LOST, PASSED, Series, TERMINATING } from '#test/backups/support/series.ts';
@@ -453,7 +453,7 @@ test('the tables have a row for each reason and each verdict', () => {
   expect(JUDGING.map(([, verdict]) => verdict)).toEqual(VERDICTS);
 });
 
-test('with any sizes, no deletion adds a loss, makes one severe, opens one again or ends a reported one', () => {
+test('with any sizes, no deletion adds a loss, makes one severe, opens one again or ends a reported one', async () => {
   const rules = fc.constantFrom('latest=1', 'weekly=4', 'daily=2,monthly=12');
   const factor = fc.constantFrom(0.05, 0.3, 0.55, 0.55, 0.8, 1, 1.3, 1.9, 4, 20);
   const nights = fc.array(fc.tuple(factor, fc.nat(6), fc.nat(3)), { minLength: 40, maxLength: 40 });
@@ -474,6 +474,6 @@ test('with any sizes, no deletion adds a loss, makes one severe, opens one again
       expect(series.findings()).toEqual(findings);
     }
   });
-  fc.assert(property, { numRuns: 25 });
+  await fc.assert(property, { numRuns: 25 });
   expect(deletions).toBeGreaterThan(100);
 });

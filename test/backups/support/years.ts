@@ -1,8 +1,8 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { propertyOptions } from '#test/system/properties/support/effort.ts';
 
 const { seed } = propertyOptions('losses');
-const DICE = fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 500 });
+const DICE = await fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 500 });
 /** A repeatable random number in [0, 1). */
 export const chance = (index) => DICE[index] / 1000;
 

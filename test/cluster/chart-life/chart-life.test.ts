@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { IS_LONG } from '#test/support/test-length.ts';
 import { BACKUPS, CURRENT, FIRST, NONE, RELEASED, type Release, SECOND, testWithHelm } from './release.ts';
@@ -25,7 +25,7 @@ const currentRevision = async (release: Release) =>
 async function walk(release: Release, seed: number) {
   const history = [{ revision: await currentRevision(release), values: FIRST }];
   const step = fc.tuple(fc.nat(7), fc.constantFrom(FIRST, SECOND, CLAIM, NONE), fc.nat());
-  const steps = fc.sample(step, { seed, numRuns: 12, unbiased: true });
+  const steps = await fc.sample(step, { seed, numRuns: 12, plugins: [fc.unbiased()] });
   for (const [die, values, index] of [[0, SECOND, seed] as const, ...steps]) {
     // Helm keeps ten revisions.
     const targets = history.filter(({ revision }) => revision > history.at(-1).revision - 8);

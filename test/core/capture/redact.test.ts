@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { newRedactor } from '#core/capture/redact.ts';
 import { maskSecrets, maskText, newMask } from '#core/mask/mask.ts';
@@ -50,8 +50,8 @@ const TEXT = fc
   .map((parts) => parts.flat().join(''));
 
 describe('masking a redacted value gives the same result as masking the original', () => {
-  test('for random text', () => {
-    fc.assert(
+  test('for random text', async () => {
+    await fc.assert(
       fc.property(TEXT, (text) => {
         const replay = maskText(newRedactor([]).text(text), newMask());
         expect(replay).toBe(maskText(text, newMask()));
@@ -77,7 +77,7 @@ describe('masking a redacted value gives the same result as masking the original
     expect(replay).toEqual(maskSecrets(spec, newMask()));
   });
 
-  test('for random nested JSON', () => {
+  test('for random nested JSON', async () => {
     const member = fc.constantFrom('value', 'password', 'note', 'args', 'apiToken', 'env', 'name');
     const { value } = fc.letrec<{ value: Json }>((tie) => ({
       value: fc.oneof(
@@ -87,7 +87,7 @@ describe('masking a redacted value gives the same result as masking the original
         fc.dictionary(member, tie('value'), { maxKeys: 4 }),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(value, (spec) => {
         const replay = maskSecrets(redacted(spec) ?? null, newMask());
         expect(replay).toEqual(maskSecrets(spec, newMask()));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toAppliedDocument } from '#core/change/applied-document.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
@@ -130,7 +130,7 @@ function reversedKeys(objects: readonly KubeObject[]): readonly KubeObject[] {
   );
 }
 
-test('the change set JSON does not depend on the order of objects or keys', () => {
+test('the change set JSON does not depend on the order of objects or keys', async () => {
   const given: readonly KubeObject[] = [
     policy('nightly', { historyLimit: 1 }, { lastScheduleTime: '2026-11-25T03:00:00Z' }),
     defrag('nightly', '2026-11-24T03:00:00Z', { phase: 'Complete', completedAt: '2026-11-24T03:10:00Z' }),
@@ -141,7 +141,7 @@ test('the change set JSON does not depend on the order of objects or keys', () =
     cronJobNamed('off', { suspend: true }),
   ];
   const want = toJson(toChangeSetDocument(tick(NOW, given).changeSet));
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.shuffledSubarray([...given], { minLength: given.length }),
       fc.boolean(),

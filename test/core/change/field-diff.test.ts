@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type FieldDiff, fieldDiffs } from '#core/change/field-diff.ts';
 import { sameValue } from '#core/object/canonical.ts';
@@ -97,9 +97,9 @@ test('a diff of a secret environment variable shows its path and masks its value
   ]);
 });
 
-test('the diff of two random values is empty if and only if they are equal', () => {
+test('the diff of two random values is empty if and only if they are equal', async () => {
   const value = fc.jsonValue({ maxDepth: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(value, value, (a, b) => {
       const before = { v: a } as Json;
       const after = { v: b } as Json;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type ForecastWindow, forecast as forecastTriggers } from '#core/forecast/forecast.ts';
 import type { CompiledTrigger } from '#core/forecast/triggers.ts';
@@ -93,7 +93,7 @@ test('the forecast is empty for a schedule that never fires', () => {
   );
 });
 
-test('the forecast equals repeated calls of firstAfter, with and without jitter', () => {
+test('the forecast equals repeated calls of firstAfter, with and without jitter', async () => {
   const expression = fc.constantFrom('30 2 * * *', '*/7 * * * *', '0 1,2,3 * * 0', '@every 90m');
   const zone = fc.constantFrom(
     'UTC',
@@ -103,7 +103,7 @@ test('the forecast equals repeated calls of firstAfter, with and without jitter'
     'Asia/Tehran',
   );
   const after = fc.integer({ min: 0, max: 2_000_000_000 }).map(instant);
-  fc.assert(
+  await fc.assert(
     fc.property(expression, zone, after, fc.constantFrom(0, 600), (text, name, from, jitterSeconds) => {
       const given = timing({ expression: text, zone: name, jitterSeconds, seed: 'uid' });
       const slots = forecast(given, from, { count: 4 }).map(({ slot }) => slot);

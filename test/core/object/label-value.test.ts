@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { labelValue } from '#core/object/label-value.ts';
 
@@ -18,10 +18,10 @@ describe('converting a name to a label value', () => {
     expect(labelValue(`${'a'.repeat(63)}x`)).not.toBe(labelValue(`${'a'.repeat(63)}y`));
   });
 
-  test('gives a valid label value for random object names', () => {
+  test('gives a valid label value for random object names', async () => {
     const part = fc.stringMatching(/^[a-z0-9]([a-z0-9-]{0,40}[a-z0-9])?$/);
     const name = fc.array(part, { minLength: 2, maxLength: 6 }).map((parts) => parts.join('.'));
-    fc.assert(
+    await fc.assert(
       fc.property(name, (given) => {
         const value = labelValue(given);
         expect(value.length).toBeLessThanOrEqual(63);

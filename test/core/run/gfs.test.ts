@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DateTime } from 'luxon';
 import { describe, expect, test } from 'vitest';
 import { type GfsBucket, type GfsItem, type GfsRule, keepsNothing, keptByGfs } from '#core/run/gfs.ts';
@@ -193,7 +193,7 @@ function expected(rule: GfsRule, items: readonly GfsItem[]): Record<string, stri
   return Object.fromEntries(kept);
 }
 
-test('GFS retention matches a luxon-based reference implementation on random input', () => {
+test('GFS retention matches a luxon-based reference implementation on random input', async () => {
   const place = fc.integer({ min: 0, max: 6 });
   const rules = fc.record(
     {
@@ -220,7 +220,7 @@ test('GFS retention matches a luxon-based reference implementation on random inp
     .map(([middle, distances]) =>
       distances.map((apart, index) => ({ id: `s${(index * 7) % 20}`, endedAt: instant(middle + apart) })),
     );
-  fc.assert(
+  await fc.assert(
     fc.property(rules, lists, (rule, items) => {
       expect(shown(rule, items)).toEqual(expected(rule, items));
     }),

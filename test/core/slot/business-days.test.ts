@@ -1,5 +1,5 @@
 /** Compares `B#n` and `DATE/n` with a search that walks the days of `Date`, and shares no code with the engine. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compileCalendar } from '#core/slot/calendar/compile-calendar.ts';
 import { withDroppedSlots, withoutExcept } from '#core/slot/calendar/holidays.ts';
@@ -121,7 +121,7 @@ test.each([
   ['America/Los_Angeles', [-7, -8]],
 ])(
   'random business days and intervals in %s match a day-by-day search',
-  (zone, offsets) => {
+  async (zone, offsets) => {
     const instants = instantsByWall(zone, offsets, TIMES);
     const before = instant(instants.get('2027-01-01T00:30')[0] - 60);
     const end = instant(instants.get('2028-12-31T23:30')[0]);
@@ -158,7 +158,7 @@ test.each([
         expect(lostDates(timing, 'business-day', before)).toEqual([...new Set(lost)].sort());
       },
     );
-    fc.assert(property, { numRuns: 50 * RANDOM_FACTOR });
+    await fc.assert(property, { numRuns: 50 * RANDOM_FACTOR });
   },
   60_000 * RANDOM_FACTOR,
 );

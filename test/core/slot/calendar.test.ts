@@ -1,5 +1,5 @@
 /** Compares calendars with a search that tests every minute, and shares no code with the engine. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compileCalendar } from '#core/slot/calendar/compile-calendar.ts';
 import { excludedSeconds, firstOpenTime } from '#core/slot/calendar/excluded-time.ts';
@@ -140,7 +140,7 @@ function compile(zone: string, { lines, exclusions, dst }: Case): Timing {
 
 test.each(PERIODS)(
   'random calendars in %s from %s match a minute-by-minute search',
-  (zone, date) => {
+  async (zone, date) => {
     const minutes = minutesOf(zone, date);
     const before = instant(Date.parse(date) / 1000 - 1);
     const end = instant(before + MINUTES * 60);
@@ -167,7 +167,7 @@ test.each(PERIODS)(
       expect(excludedSeconds(timing, before, end)).toBe(60 * (MINUTES - open.length));
       if (open[0]) expect(firstOpenTime(timing, instant(before + 1))).toBe(open[0].at);
     });
-    fc.assert(property, { numRuns: 40 * RANDOM_FACTOR });
+    await fc.assert(property, { numRuns: 40 * RANDOM_FACTOR });
   },
   60_000 * RANDOM_FACTOR,
 );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DIALECTS } from '#core/slot/dialect.ts';
 import { possibleSlotRange } from '#core/slot/range.ts';
@@ -40,13 +40,13 @@ describe('the range of possible slots when H and jitter depend on an unknown uid
     expect(ranged('0 0 * * THU')).toBeUndefined();
   });
 
-  it('contains every slot for random uids', () => {
+  it('contains every slot for random uids', async () => {
     const field = (low: number, high: number): fc.Arbitrary<string> =>
       fc.oneof(fc.constant('H'), fc.integer({ min: low, max: high }).map(String), fc.constant('*'));
     const expressions = fc
       .tuple(field(0, 59), field(0, 23), field(1, 28))
       .map((parts) => `${parts.join(' ')} * *`);
-    fc.assert(
+    await fc.assert(
       fc.property(expressions, fc.integer({ min: 1, max: 5000 }), fc.uuid(), (expression, jitter, seed) => {
         const range = ranged(expression, jitter);
         if (range === undefined) return;

@@ -1,5 +1,5 @@
 import { CronExpressionParser } from 'cron-parser';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { countBetween, enumerateSlots, firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { instant } from '#core/time/instant.ts';
@@ -20,9 +20,9 @@ function changesOf(zone: string): readonly number[] {
 }
 
 describe('the slot search compared with brute force', () => {
-  it('finds the same slots in the 36 hours around each clock change of random zones', () => {
+  it('finds the same slots in the 36 hours around each clock change of random zones', async () => {
     let changes = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(zones, fc.array(expressions, { minLength: 3, maxLength: 3 }), (zone, drawn) => {
         for (const [index, change] of changesOf(zone).entries()) {
           const expression = drawn[index % drawn.length] ?? '* * * * *';
@@ -44,8 +44,8 @@ describe('the slot search compared with brute force', () => {
     expect(changes).toBeGreaterThan(25 * ZONES);
   });
 
-  it('finds the same slots under the safe rule around each clock change of random zones', () => {
-    fc.assert(
+  it('finds the same slots under the safe rule around each clock change of random zones', async () => {
+    await fc.assert(
       fc.property(zones, fc.array(fixedTimes, { minLength: 3, maxLength: 3 }), (zone, drawn) => {
         for (const [index, change] of changesOf(zone).entries()) {
           // Use the time of the change, so that most cases hit the skipped or repeated hour.
@@ -72,8 +72,8 @@ describe('the slot search compared with brute force', () => {
     );
   });
 
-  it('finds the same slots over a whole year', () => {
-    fc.assert(
+  it('finds the same slots over a whole year', async () => {
+    await fc.assert(
       fc.property(zones, expressions, fc.integer({ min: 1970, max: 2050 }), (zone, expression, year) => {
         const from = instant(Date.UTC(year, 0, 1) / 1000);
         const end = instant(Date.UTC(year + 1, 0, 1) / 1000);
@@ -91,8 +91,8 @@ describe('forward search, backward search and counting', () => {
   const rule = fc.constantFrom('clean' as const, 'safe' as const);
   const window = fc.oneof(fc.constant(0), fc.integer({ min: 1, max: 200_000 }));
 
-  it('agree with each other', () => {
-    fc.assert(
+  it('agree with each other', async () => {
+    await fc.assert(
       fc.property(fc.oneof(expressions, fixedTimes), zones, instants, rule, (expression, zone, now, dst) => {
         const timing = compiled(expression, { zone, dst });
         const next = firstAfter(timing, instant(now));
@@ -111,14 +111,14 @@ describe('forward search, backward search and counting', () => {
     );
   });
 
-  it('give the same result with an empty and a filled zone cache', () => {
+  it('give the same result with an empty and a filled zone cache', async () => {
     const rare = fc.tuple(fixedTimes, fc.integer({ min: 1, max: 28 }), fc.integer({ min: 1, max: 12 }));
     const mixed = fc.oneof(
       expressions,
       fixedTimes,
       rare.map(([text, day, month]) => `${text.split(' ').slice(0, 2).join(' ')} ${day} ${month} *`),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         mixed,
         fc.array(instants, { minLength: 1, maxLength: 4 }),
@@ -146,8 +146,8 @@ describe('forward search, backward search and counting', () => {
     );
   });
 
-  it('agree with enumerateSlots, with and without jitter', () => {
-    fc.assert(
+  it('agree with enumerateSlots, with and without jitter', async () => {
+    await fc.assert(
       fc.property(expressions, zones, instants, window, (expression, zone, now, jitterSeconds) => {
         const timing = compiled(expression, { zone, jitterSeconds, seed: 'uid' });
         const end = instant(now + 10 * 24 * HOUR);
@@ -180,8 +180,8 @@ describe('the slot search compared with cron-parser', () => {
     )
     .map((fields) => fields.join(' '));
 
-  it('finds the same next slot for random expressions and zones', () => {
-    fc.assert(
+  it('finds the same next slot for random expressions and zones', async () => {
+    await fc.assert(
       fc.property(readable, zones, instants, (expression, zone, now) => {
         const ours = firstAfter(compiled(expression, { zone }), instant(now));
         expect({ expression, zone, now, slot: ours }).toEqual({

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { jitterSecondsOf, jitterWindowOf, substituteH } from '#core/slot/jitter.ts';
 import { baseSlotOf, enumerateSlots, firstAfter } from '#core/slot/search.ts';
@@ -49,14 +49,14 @@ describe('jitter', () => {
     expect(jitterOffset(seed, base, window)).toBe(offset);
   });
 
-  it('the offset matches the reference implementation and stays within the window for random input', () => {
+  it('the offset matches the reference implementation and stays within the window for random input', async () => {
     const seeds = fc.oneof(fc.uuid(), fc.string({ unit: 'grapheme' }), fc.string({ unit: 'binary' }));
     const bases = fc.integer({ min: -62_135_596_800, max: 253_402_300_799 });
     const windows = fc.oneof(
       fc.integer({ min: 1, max: 100_000 }),
       fc.integer({ min: 1, max: 9_223_372_036 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(seeds, bases, windows, (seed, base, window) => {
         const offset = jitterOffset(seed, base, window);
         expect(offset).toBe(oracleOffset(seed, base, window));
@@ -67,8 +67,8 @@ describe('jitter', () => {
     );
   });
 
-  it('drops no slot when the window is longer than the period', () => {
-    fc.assert(
+  it('drops no slot when the window is longer than the period', async () => {
+    await fc.assert(
       fc.property(
         fc.uuid(),
         fc.integer({ min: 1, max: 20_000 }),
@@ -90,8 +90,8 @@ describe('jitter', () => {
     );
   });
 
-  it('baseSlotOf recovers the base slot and offset of a jittered slot', () => {
-    fc.assert(
+  it('baseSlotOf recovers the base slot and offset of a jittered slot', async () => {
+    await fc.assert(
       fc.property(
         fc.uuid(),
         fc.integer({ min: 1, max: 90_000 }),

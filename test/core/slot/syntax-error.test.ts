@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DIALECTS } from '#core/slot/dialect.ts';
 import { compileTiming } from '#core/slot/timing.ts';
@@ -126,8 +126,8 @@ describe('an invalid cron expression', () => {
   const letters = fc.string({ unit: fc.constantFrom(...'0123456789*?/-,#LWHhTZ=@ \tmonjan~+') });
   const dialects = fc.constantFrom<DialectName>('kubernetes', 'defrag', 'plan', 'kopiur');
 
-  it('always gets a reason and a fix, for random input', () => {
-    fc.assert(
+  it('always gets a reason and a fix, for random input', async () => {
+    await fc.assert(
       fc.property(
         letters,
         fc.array(letters, { minLength: 5, maxLength: 5 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isConditionTrue } from '#core/object/condition.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
@@ -53,7 +53,7 @@ test(
   'simulated Jobs of a CronJob end with the same status as with a real tick every minute',
   async () => {
     await fc.assert(
-      fc.asyncProperty(some, async ({ schedule, policy, job, ends: [first, ...others] }) => {
+      fc.property(some, async ({ schedule, policy, job, ends: [first, ...others] }) => {
         const cron = often(schedule, policy, job);
         const until = instant(FROM + 45 * 60);
         const rule = {
@@ -120,7 +120,7 @@ test(
   'a Job is deleted only once, by TTL, history limit or Replace, and gets no pod in that tick',
   async () => {
     await fc.assert(
-      fc.asyncProperty(ended, async ({ schedule, policy, job, kept, ends: [first, ...others], shards }) => {
+      fc.property(ended, async ({ schedule, policy, job, kept, ends: [first, ...others], shards }) => {
         const rule = {
           order: 'often',
           ends: [first ?? { seconds: 1, end: { exitCode: 0 } }, ...others],

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
@@ -325,7 +325,7 @@ test('a simulated Job ends with the same status as with a real tick every minute
     minutes: fc.constantFrom(6, 25),
   });
   await fc.assert(
-    fc.asyncProperty(some, async ({ specs, rules, minutes }) => {
+    fc.property(some, async ({ specs, rules, minutes }) => {
       const given = { jobs: specs.map((spec, index) => jobOf(`job-${index}`, spec)), rules, minutes };
       const wanted = await everyMinute(given);
       for (const { key, parts, outcome, status } of simulated(given)) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
@@ -137,7 +137,7 @@ const someHistory = fc
 
 test('the simulation, which skips idle ticks, matches a real tick every minute for random schedules', async () => {
   await fc.assert(
-    fc.asyncProperty(someHistory, async (history) => {
+    fc.property(someHistory, async (history) => {
       const { fast, slow } = await simulateAndReplay(history);
       expect(fast).toEqual(slow);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Settings } from '#core/kind/kind.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
@@ -21,8 +21,8 @@ function resultOf(simulation: Simulation, id: string): unknown {
   return toSimulationDocument({ ...simulation, schedules, orders }, options);
 }
 
-test('each of some randomly linked schedules has the same result alone as among all', () => {
-  fc.assert(
+test('each of some randomly linked schedules has the same result alone as among all', async () => {
+  await fc.assert(
     fc.property(linkedSchedules, (input) => {
       const all = simulate(input);
       for (const id of all.schedules.map(({ key }) => keyId(key)))

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { forecastSchedules } from '#core/forecast/forecast.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -270,8 +270,8 @@ const zones = field([
   'Africa/Casablanca',
 ]);
 
-test('the timeline draws every forecast slot once, in the right day and minute', () => {
-  fc.assert(
+test('the timeline draws every forecast slot once, in the right day and minute', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.tuple(expressions, zones), { minLength: 1, maxLength: 4 }),
       zones,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compacted } from '#health/history/compact.ts';
 import { packHistory, unpackHistory } from '#health/history/encoding.ts';
@@ -90,11 +90,11 @@ test('a page in format version 1 is read with every field, and written back unch
   expect(pageText(new Map([['batch/CronJob/shop/report', packHistory(history)]]))).toBe(text);
 });
 
-test('a history in which any one value is replaced is rejected or can be summarized', () => {
+test('a history in which any one value is replaced is rejected or can be summarized', async () => {
   const valid = JSON.stringify(packed(seriesOf(3, DAY)));
   const places = [...valid.matchAll(/-?\d+(?=[,\]])|"[^"]*"|\[\]/g)];
   let rejected = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...places), fc.jsonValue({ maxDepth: 2 }), (place, value) => {
       const text =
         valid.slice(0, place.index) + JSON.stringify(value) + valid.slice(place.index + place[0].length);

@@ -1,5 +1,5 @@
 import { EvaluationError } from '@marcbachmann/cel-js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createRegexSearcher } from '#kubernetes/admission/cel/string-functions.ts';
 
@@ -81,7 +81,7 @@ describe('a regular expression', () => {
     expect(() => found(expression, '')).toThrow(EvaluationError);
   });
 
-  test('matches like JavaScript for random patterns in the shared syntax', () => {
+  test('matches like JavaScript for random patterns in the shared syntax', async () => {
     const atom = fc.constantFrom('a', 'b', '[ab]', '[^a]', '.', '(?:a|b)', '(?:ab|a)', '(?:)');
     const sign = fc.constantFrom('', '*', '+', '?', '*?', '+?', '??', '{1,2}');
     const part = fc.tuple(atom, sign).map(([one, many]) => one + many);
@@ -94,7 +94,7 @@ describe('a regular expression', () => {
       )
       .map(([start, choices, end]) => `${start}(?:${choices.join('|')})${end}`);
     const text = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(expression, text, (one, other) => {
         expect(found(one, other)).toBe(new RegExp(one, 'u').exec(other)?.[0]);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Json } from '#core/object/object.ts';
 import { type Labels, parseLabelSelector, readLabelSelector } from '#kubernetes/api/label-selector.ts';
@@ -106,7 +106,7 @@ describe('a label selector string (-l)', () => {
     expect('problem' in parsed ? parsed.problem : '').toContain(start);
   });
 
-  test('parsing random text returns a matcher or an error, and never throws', () => {
+  test('parsing random text returns a matcher or an error, and never throws', async () => {
     const piece = fc.constantFrom(
       'a',
       'in',
@@ -123,7 +123,7 @@ describe('a label selector string (-l)', () => {
       '1',
       '\u0000',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),

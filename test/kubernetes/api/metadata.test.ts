@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Metadata } from '#core/object/object.ts';
 import {
@@ -115,8 +115,8 @@ describe.each(GRAMMARS)('validating a name as %s', (_, problem, rows) => {
   });
 });
 
-test('lengths are counted in bytes of UTF-8', () => {
-  fc.assert(
+test('lengths are counted in bytes of UTF-8', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
       expect(byteLength(text)).toBe(new TextEncoder().encode(text).length);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { compareQuantity, parseQuantity, type Quantity, quantityProblem } from '#kubernetes/api/quantity.ts';
 
@@ -125,8 +125,8 @@ describe('comparing quantities', () => {
     })
     .map(({ whole, suffix }) => ({ text: `${whole}${suffix}`, nano: whole * SCALES[suffix] }));
 
-  test('agrees with exact integer arithmetic on random input', () => {
-    fc.assert(
+  test('agrees with exact integer arithmetic on random input', async () => {
+    await fc.assert(
       fc.property(written, written, (a, b) => {
         const expected = a.nano < b.nano ? -1 : a.nano > b.nano ? 1 : 0;
         expect(compareQuantity(amount(a.text), amount(b.text))).toBe(expected);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, KubeObject } from '#core/object/object.ts';
@@ -90,8 +90,8 @@ test('the unmutated Job template of the fuzz tests is valid', () => {
 });
 
 describe('validation never throws on random JSON', () => {
-  test('in place of a whole template', () => {
-    fc.assert(
+  test('in place of a whole template', async () => {
+    await fc.assert(
       fc.property(json, (value) => {
         expectWellFormed(checkJobTemplate(value, ['spec', 'jobTemplate']));
         expectWellFormed(checkJobSpec(value, ['spec'], { jobName: 'a' }));
@@ -103,14 +103,14 @@ describe('validation never throws on random JSON', () => {
     );
   });
 
-  test('in the old or new Job of an update', () => {
+  test('in the old or new Job of an update', async () => {
     const job = (template: Json): KubeObject => ({
       apiVersion: 'batch/v1',
       kind: 'Job',
       metadata: { name: 'a' },
       ...(isObject(template) && template.spec !== undefined ? { spec: template.spec } : { spec: template }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(mutated, (value) => {
         expectWellFormed(checkJobUpdate(job(FULL), job(value)));
         expectWellFormed(checkJobUpdate(job(value), job(FULL)));
@@ -120,19 +120,19 @@ describe('validation never throws on random JSON', () => {
     );
   });
 
-  test('in place of any part of a valid template', () => {
-    fc.assert(
+  test('in place of any part of a valid template', async () => {
+    await fc.assert(
       fc.property(mutated, (value) => expectWellFormed(checkJobTemplate(value, ['spec', 'jobTemplate']))),
       { numRuns: 2000 },
     );
   });
 
-  test('in place of any part of a selector', () => {
+  test('in place of any part of a selector', async () => {
     const full = { matchLabels: { a: 'b' }, matchExpressions: [{ key: 'k', operator: 'In', values: ['v'] }] };
     const selector = fc
       .record({ path: fc.constantFrom(...pathsOf(full)), value: fc.oneof(json, odd) })
       .map(({ path, value }) => replaced(full, path, value));
-    fc.assert(fc.property(selector, (value) => expectWellFormed(readLabelSelector(value, []).issues)));
+    await fc.assert(fc.property(selector, (value) => expectWellFormed(readLabelSelector(value, []).issues)));
   });
 });
 
@@ -145,7 +145,7 @@ test('a null Job spec field is validated like an omitted one', () => {
   }
 });
 
-test('validation messages never contain the value of a variable or an argument', () => {
+test('validation messages never contain the value of a variable or an argument', async () => {
   const secret = fc.constantFrom<Json>(987_654_321, ['s3cr3t-987654321'], { k: 's3cr3t-987654321' });
   const place = fc.constantFrom<FieldPath>(
     ['spec', 'template', 'spec', 'containers', 0, 'env', 0, 'value'],
@@ -153,7 +153,7 @@ test('validation messages never contain the value of a variable or an argument',
     ['spec', 'template', 'spec', 'containers', 0, 'args'],
     ['spec', 'template', 'spec', 'initContainers', 0, 'command', 0],
   );
-  fc.assert(
+  await fc.assert(
     fc.property(place, secret, (path, value) => {
       const issues = checkJobTemplate(replaced(FULL, path, value), []);
       for (const issue of issues) expect(issue.message + (issue.fix ?? '')).not.toContain('987654321');

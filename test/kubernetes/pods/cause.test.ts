@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { causeText } from '#kubernetes/pods/cause.ts';
 import { namesDeadline } from '#kubernetes/pods/limit-causes.ts';
@@ -24,14 +24,14 @@ test.each([
   expect(causeText(cause)).toBe(text);
 });
 
-test('reading a stored text loses nothing', () => {
+test('reading a stored text loses nothing', async () => {
   const word = fc.constantFrom(
     ...['; ', ': ', ' ', 'x', '\n', '0', '1', '-', ' (OOMKilled)', ' and was restarted', 'DeadlineExceeded'],
     ...['container a exited with ', 'the pod was stopped: ', 'a deleted pod reported ', 'its pod is gone: '],
     ...['activeDeadlineSeconds is ', '; see kubectl logs -n a b -c c'],
   );
   const text = fc.array(word, { minLength: 1, maxLength: 8 }).map((words) => words.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(text, (stored) => causeText(parseCause(stored)) === stored),
     { seed: 1, numRuns: 3000 },
   );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { codeSpan, diffBlock, htmlCode } from '#render/markdown/code.ts';
 import { commentMarker } from '#render/markdown/comment-marker.ts';
@@ -60,8 +60,8 @@ describe('escapeMarkdown', () => {
     expect(escapeMarkdown(given)).toBe(want);
   });
 
-  test('turns random input into one paragraph of text and code with the same content', () => {
-    fc.assert(
+  test('turns random input into one paragraph of text and code with the same content', async () => {
+    await fc.assert(
       fc.property(hostile, (text) => {
         const escaped = escapeMarkdown(text);
         const tokens = tokensOf(escaped).filter(({ raw }) => raw !== '<span>' && raw !== '</span>');
@@ -79,16 +79,16 @@ describe('escapeMarkdown', () => {
     );
   });
 
-  test('adds no invisible characters', () => {
-    fc.assert(
+  test('adds no invisible characters', async () => {
+    await fc.assert(
       fc.property(hostile, (text) => {
         expect(decoded(escapeMarkdown(text))).not.toMatch(/\p{Cf}/u);
       }),
     );
   });
 
-  test('leaves no mention, issue reference or URL outside code spans', () => {
-    fc.assert(
+  test('leaves no mention, issue reference or URL outside code spans', async () => {
+    await fc.assert(
       fc.property(hostile, (text) => {
         const read = prose(escapeMarkdown(text));
         expect(read).not.toMatch(/@\w|#\w|https?:\/\/|www\.|!\d|\bGH-\d/);
@@ -113,8 +113,8 @@ describe('Markdown code', () => {
     expect(codeSpan(given)).toBe(want);
   });
 
-  test('codeSpan gives exactly one span with the original text', () => {
-    fc.assert(
+  test('codeSpan gives exactly one span with the original text', async () => {
+    await fc.assert(
       fc.property(hostile, (text) => {
         fc.pre(text.trim() !== '');
         const markdown = `before ${codeSpan(text)} after`;
@@ -126,8 +126,8 @@ describe('Markdown code', () => {
     );
   });
 
-  test('codeSpan at the start of a line opens no block', () => {
-    fc.assert(
+  test('codeSpan at the start of a line opens no block', async () => {
+    await fc.assert(
       fc.property(hostile, (text) => {
         expect(structureOf(codeSpan(text))).toEqual(['paragraph', 'codespan']);
       }),
@@ -135,9 +135,9 @@ describe('Markdown code', () => {
     );
   });
 
-  test('htmlCode escapes special characters and preserves the text', () => {
+  test('htmlCode escapes special characters and preserves the text', async () => {
     expect(htmlCode('a|b @x </details>')).toBe('<code>a&#124;b &#64;x &#60;/details&#62;</code>');
-    fc.assert(
+    await fc.assert(
       fc.property(hostile, (text) => {
         expect(decoded(htmlCode(text).slice('<code>'.length, -'</code>'.length))).toBe(
           escapeCommentLine(text),
@@ -146,8 +146,8 @@ describe('Markdown code', () => {
     );
   });
 
-  test('diffBlock gives one block with the original text, even if it contains fences', () => {
-    fc.assert(
+  test('diffBlock gives one block with the original text, even if it contains fences', async () => {
+    await fc.assert(
       fc.property(fc.array(hostile, { minLength: 1, maxLength: 5 }), (lines) => {
         const flat = lines.map((line) => line.replace(/[\r\n]/g, ' '));
         fc.pre(flat.at(-1) !== '');
@@ -163,8 +163,8 @@ describe('Markdown code', () => {
 });
 
 describe('a Markdown table', () => {
-  test('keeps its number of cells for any content', () => {
-    fc.assert(
+  test('keeps its number of cells for any content', async () => {
+    await fc.assert(
       fc.property(hostile, hostile, (a, b) => {
         const markdown = table(
           [{ title: 'name' }, { title: escapeMarkdown(b), align: 'right' }],
@@ -214,10 +214,10 @@ describe('a <details> block', () => {
 });
 
 describe('the marker of a pull request comment', () => {
-  test('is a single HTML comment for any id', () => {
+  test('is a single HTML comment for any id', async () => {
     expect(commentMarker('diff', 'main')).toBe('<!-- minutehand:diff main -->');
     expect(commentMarker('diff', 'a-->b--')).toBe('<!-- minutehand:diff a%2D-%3Eb%2D%2D -->');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (id) => {
         expect(commentMarker('diff', id)).toMatch(
           /^<!-- minutehand:diff (?:(?!--)[\w.!~*'()%-])*(?<!-) -->$/,
@@ -226,8 +226,8 @@ describe('the marker of a pull request comment', () => {
     );
   });
 
-  test('differs for different ids', () => {
-    fc.assert(
+  test('differs for different ids', async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.string(), (a, b) => {
         fc.pre(a !== b);
         expect(commentMarker('diff', a)).not.toBe(commentMarker('diff', b));
@@ -235,8 +235,8 @@ describe('the marker of a pull request comment', () => {
     );
   });
 
-  test('cannot be forged by escaped text', () => {
-    fc.assert(
+  test('cannot be forged by escaped text', async () => {
+    await fc.assert(
       fc.property(hostile, (text) => {
         const all = [escapeMarkdown(text), codeSpan(text), diffBlock(text), htmlCode(text)];
         expect(all.join('\n')).not.toContain('<!--');

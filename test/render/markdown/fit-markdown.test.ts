@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { codeSpan, diffBlock, htmlCode } from '#render/markdown/code.ts';
 import { commentMarker } from '#render/markdown/comment-marker.ts';
@@ -171,8 +171,8 @@ describe('a comment with random sections', () => {
   const sectionsOf = (list: readonly { readonly rank: number; readonly text: string }[]): MarkdownSection[] =>
     list.map(({ rank, text }, index) => section(`job-${rank}-${index}`, rank, text));
 
-  test('fits the limit, closes every block and counts what it shows', () => {
-    fc.assert(
+  test('fits the limit, closes every block and counts what it shows', async () => {
+    await fc.assert(
       fc.property(given, limits, (list, limit) => {
         const sections = sectionsOf(list);
         const { body, shown } = fitMarkdown({ marker: MARKER, head: HEAD, sections }, { limit });
@@ -186,8 +186,8 @@ describe('a comment with random sections', () => {
     );
   });
 
-  test('is ordered by risk and shows the riskiest section in full if it fits', () => {
-    fc.assert(
+  test('is ordered by risk and shows the riskiest section in full if it fits', async () => {
+    await fc.assert(
       fc.property(given, limits, (list, limit) => {
         const sections = sectionsOf(list);
         const { body } = fitMarkdown({ marker: MARKER, head: HEAD, sections }, { limit });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { escapeText } from '#render/text/escape-text.ts';
 
@@ -33,8 +33,8 @@ describe('escapeText', () => {
   });
 });
 
-test('escapeText leaves no invisible character in random text and never shortens it', () => {
-  fc.assert(
+test('escapeText leaves no invisible character in random text and never shortens it', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
       const escaped = escapeText(text);
       expect(escaped).not.toMatch(UNSEEN);

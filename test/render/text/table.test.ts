@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { DEFAULT_TEXT } from '#render/text/palette.ts';
 import { table } from '#render/text/table.ts';
@@ -27,10 +27,10 @@ test.each([
   expect(table(COLUMNS, ROWS, terminal(width))).toContain(row);
 });
 
-test('names of any length up to the width are whole, and no line is too long', () => {
+test('names of any length up to the width are whole, and no line is too long', async () => {
   const word = (letter: string) => fc.integer({ min: 1, max: 76 }).map((length) => letter.repeat(length));
   const rows = fc.array(fc.tuple(...[...'abcde'].map(word)), { maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(rows, (cells) => {
       const texts = table(COLUMNS, cells, terminal(80));
       expect(texts.join('\n')).not.toMatch(/.{81}/);

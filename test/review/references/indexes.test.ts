@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { REFERENCE_RULES } from '#app/health/next-run/reference-rules.ts';
 import type { Manifest } from '#core/model/manifest.ts';
@@ -33,9 +33,9 @@ function manifests(kind: string, names: fc.Arbitrary<string>): fc.Arbitrary<Mani
   return fc.tuple(namespaces, names).map(([namespace, name]) => manifestOf(kind, namespace, name));
 }
 
-it('the name index finds the same typos as a test of every name', () => {
+it('the name index finds the same typos as a test of every name', async () => {
   const names = fc.string({ unit: fc.constantFrom('a', 'b', 'c'), maxLength: 7 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(names, { maxLength: 400, size: 'max' }), names, (known, wanted) => {
       const typosIn = (some: readonly string[]): readonly string[] =>
         [...new Set(some)].filter((name) => mayBeTypoOf(wanted, name)).sort();
@@ -45,11 +45,11 @@ it('the name index finds the same typos as a test of every name', () => {
   );
 });
 
-it('an undeclared Secret gets the same advice as with a search of every Secret', () => {
+it('an undeclared Secret gets the same advice as with a search of every Secret', async () => {
   const words = fc.constantFrom('prod', 'login', 'logni', 'wiki', '2456789bcd');
   const names = fc.array(words, { minLength: 1, maxLength: 3 }).map((parts) => parts.join('-'));
   const secrets = fc.array(manifests('Secret', names), { maxLength: 40, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(secrets, manifests('CronJob', names), names, fc.boolean(), (declared, user, name, isNew) => {
       const inventory = indexManifests(declared);
       const side = { inventory, declarations: indexDeclarations(inventory, REFERENCE_RULES) };
@@ -79,10 +79,10 @@ it('an undeclared Secret gets the same advice as with a search of every Secret',
   );
 });
 
-it('the peer index gives the same counts as a pass over every use', () => {
+it('the peer index gives the same counts as a pass over every use', async () => {
   const names = fc.constantFrom('a', 'b', 'c');
   const anyUse = fc.record({ user: manifests('CronJob', names), name: names, isDeclared: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyUse), anyUse, (uses, { user, name }) => {
       const isWanted = (use: Use): boolean =>
         use.name === name && use.user.key.namespace === user.key.namespace;
@@ -99,13 +99,13 @@ it('the peer index gives the same counts as a pass over every use', () => {
   );
 });
 
-it("the counter of backups' targets gives the same counts as a pass over every reference", () => {
+it("the counter of backups' targets gives the same counts as a pass over every reference", async () => {
   const anyReference = fc.record({
     id: fc.constantFrom('a', 'b', 'c', 'd'),
     state: fc.constantFrom('found', 'absent', 'unknown'),
     via: fc.array(fc.record({ group: fc.constantFrom('k8up.io', 'velero.io') }), { maxLength: 1 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyReference, { minLength: 1 }), (references) => {
       const countPeers = peerCounter(references);
       for (const reference of references) {

@@ -1,7 +1,7 @@
 /** A full rendering decides whether an edit changes a schedule. `diff` must notice it even if a build cannot finish. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, relative, resolve } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
@@ -106,7 +106,9 @@ it.each(WITH_SCHEDULES)(
     const base = filesOf(name);
     const before = await firings(base);
     const edits = editsOf(base);
-    const [shuffled = []] = fc.sample(fc.shuffledSubarray(edits, { minLength: edits.length }), 1);
+    const [shuffled = []] = await fc.sample(fc.shuffledSubarray(edits, { minLength: edits.length }), {
+      numRuns: 1,
+    });
     let checked = 0;
     for (const [edit, head] of shuffled) {
       if (checked === EDITS_PER_FIXTURE) break;
@@ -115,7 +117,7 @@ it.each(WITH_SCHEDULES)(
       const obstacles = obstaclesOf(base);
       for (const [obstacle, apply] of IS_LONG
         ? obstacles
-        : fc.sample(fc.constantFrom(...obstacles), checked).slice(-1)) {
+        : (await fc.sample(fc.constantFrom(...obstacles), { numRuns: checked })).slice(-1)) {
         const [old, fresh] = await Promise.all([base, head].map((side) => temporaryFolder(apply(side))));
         const { found, broken } = await diffIn(fresh, '--repo', '.', '--base', old);
         expect(found.length + broken.length, `${edit}, with ${obstacle} failing`).toBeGreaterThan(0);

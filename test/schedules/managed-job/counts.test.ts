@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject } from '#core/object/object.ts';
@@ -60,8 +60,8 @@ const killed = fc.record({
   kills: fc.array(fc.option(fc.nat({ max: 8 }), { nil: undefined }), { maxLength: 10 }),
 });
 
-test('every pod is counted exactly once, wherever a tick crashes', () => {
-  fc.assert(
+test('every pod is counted exactly once, wherever a tick crashes', async () => {
+  await fc.assert(
     fc.property(killed, ({ scenario: { spec, minutes }, kills }) => {
       let world = newJobModel(spec);
       for (const [at, { fates, deed }] of minutes.entries()) {

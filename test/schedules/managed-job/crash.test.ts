@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Instant } from '#core/time/instant.ts';
 import { parseInstant } from '#core/time/instant.ts';
@@ -31,8 +31,8 @@ function remains({ job, pods, problems, jobDeleted }: JobModel): unknown {
   };
 }
 
-test('a Job reaches the same final state after a crash at any write', () => {
-  fc.assert(
+test('a Job reaches the same final state after a crash at any write', async () => {
+  await fc.assert(
     fc.property(scenario, ({ spec, minutes }) => {
       let world = newJobModel(spec);
       for (const [at, { fates, deed }] of minutes.entries()) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { instant } from '#core/time/instant.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
@@ -26,7 +26,7 @@ async function arrived(given: Scenario, minute: number): Promise<MemoryStore> {
 
 test('the store reaches the same final state after a crash at any write of a Job tick', async () => {
   await fc.assert(
-    fc.asyncProperty(scenario, async (given) => {
+    fc.property(scenario, async (given) => {
       for (const at of given.minutes.keys()) {
         const now = instant(START + at * 60);
         const whole = await arrived(given, at);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { fnv1a64 } from '#core/object/hash.ts';
 import { formatInstant, type Instant, instant, parseInstant } from '#core/time/instant.ts';
@@ -294,8 +294,8 @@ function identity({ schedule, policy, slot, claim, repository }: RunNameParts): 
 const RUNS = { numRuns: 200 * RANDOM_FACTOR };
 
 describe('Snapshot names for random valid input', () => {
-  test('are valid, deterministic and at most 63 characters long', () => {
-    fc.assert(
+  test('are valid, deterministic and at most 63 characters long', async () => {
+    await fc.assert(
       fc.property(anyParts, (given) => {
         const made = snapshotName(given);
         expect(made.length).toBeLessThanOrEqual(63);
@@ -308,8 +308,8 @@ describe('Snapshot names for random valid input', () => {
     );
   });
 
-  test('contain no double dash unless the input has one', () => {
-    fc.assert(
+  test('contain no double dash unless the input has one', async () => {
+    await fc.assert(
       fc.property(anyParts, (given) => {
         fc.pre(!/-[-.]|\.-/.test(JSON.stringify(given)));
         expect(snapshotName(given)).not.toContain('--');
@@ -318,8 +318,8 @@ describe('Snapshot names for random valid input', () => {
     );
   });
 
-  test('differ between different runs', () => {
-    fc.assert(
+  test('differ between different runs', async () => {
+    await fc.assert(
       fc.property(fc.array(anyParts, { minLength: 2, maxLength: 12 }), (many) => {
         const seen = new Map<string, string>();
         for (const given of many) {
@@ -332,8 +332,8 @@ describe('Snapshot names for random valid input', () => {
     );
   });
 
-  test('differ between runs that differ in a single component', () => {
-    fc.assert(
+  test('differ between runs that differ in a single component', async () => {
+    await fc.assert(
       fc.property(anyParts, anyParts, (given, other) => {
         const { schedule, policy, slot, claim, repository } = other;
         const variants: readonly RunNameParts[] = [
@@ -351,8 +351,8 @@ describe('Snapshot names for random valid input', () => {
     );
   });
 
-  test('can be parsed back to their slot', () => {
-    fc.assert(
+  test('can be parsed back to their slot', async () => {
+    await fc.assert(
       fc.property(anyParts, (given) => {
         expect(slotFromSnapshotName(snapshotName(given), given.schedule)).toBe(given.slot);
       }),

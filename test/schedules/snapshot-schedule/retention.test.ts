@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { checkChangeSet } from '#core/change/check.ts';
@@ -72,7 +72,7 @@ test('retention never deletes the newest restorable Snapshot of a source', async
   );
   let deletes = 0;
   await fc.assert(
-    fc.asyncProperty(runs, rule, async (history, keep) => {
+    fc.property(runs, rule, async (history, keep) => {
       const gone = await deleted([policy('pg', { retention: keep }), ...history.map((one) => taken(...one))]);
       deletes += gone.length;
       const restorable = history.filter(([, result]) => result === 'restorable');

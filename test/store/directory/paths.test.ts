@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ObjectKey } from '#core/object/object.ts';
 import { isObjectFile, objectPath } from '#store/directory/files/state-path.ts';
@@ -46,8 +46,8 @@ describe('objectPath', () => {
     ),
   );
 
-  test('gives four safe segments of under 256 bytes for any key', () => {
-    fc.assert(
+  test('gives four safe segments of under 256 bytes for any key', async () => {
+    await fc.assert(
       fc.property(hostile, hostile, hostile, hostile, (group, kind, namespace, name) => {
         const segments = objectPath({ group, kind, namespace, name }).split('/');
         expect(segments).toHaveLength(4);
@@ -60,8 +60,8 @@ describe('objectPath', () => {
     );
   });
 
-  test('differs for different names or namespaces', () => {
-    fc.assert(
+  test('differs for different names or namespaces', async () => {
+    await fc.assert(
       fc.property(hostile, hostile, hostile, hostile, (namespace, name, otherNamespace, otherName) => {
         fc.pre(namespace !== otherNamespace || name !== otherName);
         expect(objectPath(key({ namespace, name }))).not.toBe(

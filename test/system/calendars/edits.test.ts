@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { RANDOM_FACTOR } from '#test/support/test-length.ts';
@@ -70,7 +70,7 @@ test.each(['CronJob', 'Plan'])(
   'after random edits and outages of a %s, diff predicts the tick, which starts only slots that were owed',
   async (kind) => {
     const outcomes = new Set<number>();
-    const property = fc.asyncProperty(steps, async (history) => {
+    const property = fc.property(steps, async (history) => {
       const world = await calendarWorld({ kind });
       let now = 0;
       let owed = 3;

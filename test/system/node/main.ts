@@ -59,7 +59,7 @@ async function runSuite(kubeconfig: string): Promise<number> {
     stdio: 'inherit',
     reject: false,
   });
-  guard.watch(vitest);
+  guard.watch(vitest.nodeChildProcess);
   return (await vitest).exitCode ?? 1;
 }
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { verificationOf } from '#backups/restore-test/verification.ts';
 import { BackupCluster, nameOf, statusField } from '#test/backups/driver/support/site.ts';
@@ -100,7 +100,7 @@ test('random histories lose no data, replay no restore and leave no orphan', {
   timeout: 300_000 * RANDOM_FACTOR,
 }, async () => {
   const steps = fc.array(fc.noBias(fc.tuple(fc.nat(10), fc.nat(1000))), { maxLength: 80, size: 'max' });
-  const property = fc.asyncProperty(steps, async (history) => {
+  const property = fc.property(steps, async (history) => {
     const site = await new BackupCluster({ ...LIMITS, retention: 'latest=2', verify: 'each' }).days(2);
     const pinned: string[] = [];
     const all = actions(site, pinned);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -50,7 +50,7 @@ describe('a budget of creates and deletes', () => {
         maxDeletes: fc.integer({ min: 8, max: 9 }),
       });
       await fc.assert(
-        fc.asyncProperty(someWorld({ min: 2, max: 6 }), budget, async (world, limits) => {
+        fc.property(someWorld({ min: 2, max: 6 }), budget, async (world, limits) => {
           const free = openWorld(world);
           await runTick(free, world.now);
           const tight = openWorld(world);

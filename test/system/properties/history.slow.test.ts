@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
 import { MIN_HISTORY_LENGTH, propertyOptions, TICKS, TIMEOUT_MS } from './support/effort.ts';
@@ -38,7 +38,7 @@ describe('a random history of 500 ticks', () => {
       // Shrinking replays thousands of histories, so it is opt-in.
       const amount = { ...propertyOptions(property), endOnFailure: MIN_HISTORY_LENGTH === TICKS };
       await fc.assert(
-        fc.asyncProperty(someHistory(troubled), async (history) => {
+        fc.property(someHistory(troubled), async (history) => {
           made += (await live(...history)).runs;
         }),
         amount,

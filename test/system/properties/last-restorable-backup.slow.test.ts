@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import { formatInstant } from '#core/time/instant.ts';
@@ -105,7 +105,7 @@ test.for(['small', 'large'])(
   'in a %s cluster, random histories never delete the last restorable Backup, and report its loss within a day',
   SLOW,
   async (size) => {
-    const property = fc.asyncProperty(histories(40), async (history) => {
+    const property = fc.property(histories(40), async (history) => {
       const site = new StorageCluster(settingsOf(history));
       if (size === 'large') [site.store, site.reading] = [largeStore(site.store), 'needed'];
       await play(site, history.steps);

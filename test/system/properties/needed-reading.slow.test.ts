@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
@@ -53,7 +53,7 @@ describe('reading only the runs that a tick needs', () => {
       const steps = fc.array(someStep(troubled), { minLength: TICKS, maxLength: TICKS });
       const history = fc.tuple(someSchedules(2, 5), fc.constantFrom(...STARTS), steps);
       await fc.assert(
-        fc.asyncProperty(history, async ([timetables, start, taken]) => {
+        fc.property(history, async ([timetables, start, taken]) => {
           made += (await live(timetables, start, taken, (store) => store, 'needed')).runs;
         }),
         OF_RUNS,
@@ -72,7 +72,7 @@ describe('reading only the runs that a tick needs', () => {
       let made = 0;
       const steps = fc.array(someSnapshotStep(troubled), { minLength: TICKS, maxLength: TICKS });
       await fc.assert(
-        fc.asyncProperty(fc.tuple(someInitialState, someStart, steps), async ([beginning, start, taken]) => {
+        fc.property(fc.tuple(someInitialState, someStart, steps), async ([beginning, start, taken]) => {
           made += (await liveSnapshots(beginning, start, taken, (store) => store, 'needed')).runs;
         }),
         OF_SNAPSHOTS,
@@ -91,7 +91,7 @@ describe('reading only the runs that a tick needs', () => {
       let made = 0;
       let backups = 0;
       await fc.assert(
-        fc.asyncProperty(someOrderHistory(troubled, ORDER_TICKS, RESTING), async (history) => {
+        fc.property(someOrderHistory(troubled, ORDER_TICKS, RESTING), async (history) => {
           const { runs, orders } = await liveOrders(history, 'needed');
           made += runs;
           backups += orders.backups;
@@ -108,7 +108,7 @@ describe('reading only the runs that a tick needs', () => {
     'gives the same decisions as reading all runs, for random cluster states',
     async () => {
       await fc.assert(
-        fc.asyncProperty(someWorld({ min: 1, max: 6 }), async ({ schedules, runs, now }) => {
+        fc.property(someWorld({ min: 1, max: 6 }), async ({ schedules, runs, now }) => {
           const store = memoryStore({ objects: [...schedules, ...runs], now });
           await checkBothReadings(store, now, SETTINGS);
         }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { decided } from './support/decided.ts';
@@ -10,7 +10,7 @@ const someBudget = fc.option(fc.integer({ min: 0, max: 4 }), { nil: undefined })
 describe('the order of the input', () => {
   test(
     'does not affect the change set, with any budgets',
-    () => {
+    async () => {
       const world = someWorld({ min: 2, max: 8 }).chain((one) => {
         const objects = [...one.schedules, ...one.runs];
         return fc.record({
@@ -21,7 +21,7 @@ describe('the order of the input', () => {
           maxDeletes: someBudget,
         });
       });
-      fc.assert(
+      await fc.assert(
         fc.property(world, ({ now, objects, shuffled, maxCreates, maxDeletes }) => {
           const budgets = {
             ...(maxCreates === undefined ? {} : { maxCreates }),

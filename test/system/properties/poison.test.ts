@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
@@ -32,7 +32,7 @@ function told(changeSet: ChangeSet, concernedIds: ReadonlySet<string>): string {
 describe('one corrupted object', () => {
   test(
     'never changes the decisions for unrelated schedules',
-    () => {
+    async () => {
       const world = someWorld({ min: 2, max: 6 }).chain(({ now, schedules, runs }) => {
         const objects = [...schedules, ...runs];
         return fc
@@ -41,7 +41,7 @@ describe('one corrupted object', () => {
             somePoisoned(victim).map((poisoned) => ({ now, schedules, objects, victim, poisoned })),
           );
       });
-      fc.assert(
+      await fc.assert(
         fc.property(world, ({ now, schedules, objects, victim, poisoned }) => {
           const ids = new Set([
             ...concerned(victim, schedules),
@@ -62,12 +62,12 @@ describe('one corrupted object', () => {
     TIMEOUT_MS,
   );
 
-  test('is generated with more than seven kinds of corruption', () => {
+  test('is generated with more than seven kinds of corruption', async () => {
     const world = someWorld({ min: 1, max: 2 }).chain(({ schedules }) =>
       fc.constantFrom(...schedules).chain(somePoisoned),
     );
     const kinds = new Set(
-      fc.sample(world, { ...propertyOptions('poison') }).map(({ what }) => what.split(': ')[1]),
+      (await fc.sample(world, { ...propertyOptions('poison') })).map(({ what }) => what.split(': ')[1]),
     );
     expect(kinds.size).toBeGreaterThan(7);
   });

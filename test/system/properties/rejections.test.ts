@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import type { FailureKind, Store } from '#store/port.ts';
@@ -48,7 +48,7 @@ describe('budgets', () => {
     { timeout: TIMEOUT_MS },
     async ({ budget, verb, spec }) => {
       await fc.assert(
-        fc.asyncProperty(scenarios, async ({ tenants, limit, failure }) => {
+        fc.property(scenarios, async ({ tenants, limit, failure }) => {
           const store = tenantStore(
             tenants.map((namespace, index) =>
               spec === undefined ? plan(namespace, `s${index}`) : cronJob(namespace, `s${index}`, spec),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readSelector } from '#app/session/config/parsers.ts';
 import { isSelected, type Selection } from '#app/session/load/select.ts';
@@ -66,7 +66,7 @@ test('every created run finishes under any selector, namespace list and shard co
   const selectors = fc.constantFrom('team=a', 'team!=a', 'team', '!team', 'team in (a,b)', 'team,!origin');
   const namespaceLists = fc.option(fc.subarray([...NAMESPACES], { minLength: 1 }), { nil: undefined });
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       tenants,
       selectors,
       namespaceLists,

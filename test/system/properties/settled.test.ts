@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import { instant } from '#core/time/instant.ts';
@@ -19,7 +19,7 @@ describe('repeating a tick on random cluster states', () => {
     async () => {
       const world = someWorld({ min: 1, max: 6 });
       await fc.assert(
-        fc.asyncProperty(world, async ({ now, schedules, runs }) => {
+        fc.property(world, async ({ now, schedules, runs }) => {
           const store = memoryStore({ objects: [...schedules, ...runs], now });
           const { report } = await runTick(store, now);
           expect(report.partial).toBe(false);
@@ -40,7 +40,7 @@ describe('repeating a tick on random cluster states', () => {
     async () => {
       const world = someWorld({ min: 1, max: 6 });
       await fc.assert(
-        fc.asyncProperty(world, async ({ now, schedules, runs }) => {
+        fc.property(world, async ({ now, schedules, runs }) => {
           const store = memoryStore({ objects: [...schedules, ...runs], now });
           await runTick(store, now);
           const written = store.writes().length;

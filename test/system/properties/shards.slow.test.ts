@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ReadMode } from '#app/tick/read-mode.ts';
 import { typeId } from '#core/model/observed.ts';
@@ -84,7 +84,7 @@ describe('concurrent shards, with a shard count that changes between ticks,', ()
       let created = 0;
       const some = fc.tuple(someWorld({ min: 4, max: 8 }), someTicks, fc.scheduler());
       await fc.assert(
-        fc.asyncProperty(some, async ([world, ticks, scheduler]) => {
+        fc.property(some, async ([world, ticks, scheduler]) => {
           const objects = [...world.schedules, ...world.runs];
           const { whole, split } = await live(objects, world.now, { ticks, scheduler, settings: SETTINGS });
           expect(doubles(split)).toEqual([]);
@@ -104,7 +104,7 @@ describe('concurrent shards, with a shard count that changes between ticks,', ()
       let created = 0;
       const some = fc.tuple(someWorld({ min: 4, max: 8 }), someTicks, fc.scheduler());
       await fc.assert(
-        fc.asyncProperty(some, async ([world, ticks, scheduler]) => {
+        fc.property(some, async ([world, ticks, scheduler]) => {
           const objects = [...world.schedules, ...world.runs];
           const how = { ticks, scheduler, settings: SETTINGS, reading: 'needed' } as const;
           const { whole, split } = await live(objects, world.now, how);
@@ -126,7 +126,7 @@ describe('concurrent shards, with a shard count that changes between ticks,', ()
       let pruned = 0;
       const some = fc.tuple(someShortHistory, someTicks, fc.scheduler());
       await fc.assert(
-        fc.asyncProperty(some, async ([growth, ticks, scheduler]) => {
+        fc.property(some, async ([growth, ticks, scheduler]) => {
           const { objects, now } = await ageCluster(growth);
           const strict = objects.map(keepingOne);
           const lived = await live(strict, now, { ticks, scheduler, settings: MANAGING });

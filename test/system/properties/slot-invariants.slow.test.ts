@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { SEED } from '#test/support/seed.ts';
 import { IS_LONG, RANDOM_FACTOR } from '#test/support/test-length.ts';
 import { TIMEOUT_MS } from './support/effort.ts';
+import { choicesOf } from './support/slots/choices.ts';
 import { History } from './support/slots/history.ts';
 
 const HISTORIES = IS_LONG ? 100 * RANDOM_FACTOR : 20;
@@ -14,7 +15,7 @@ const EXPECTED_EVENTS = [
 ];
 
 test('slots that passed in an outage before the first stored history are not recorded as failed', async () => {
-  const history = new History(20_261_449);
+  const history = new History(await choicesOf(20_261_449));
   await history.play();
   expect(history.breaches, history.log.join('\n')).toEqual([]);
 });
@@ -25,7 +26,7 @@ test(
     const events = new Set<string>();
     // A history with the seed N is the first one of a run with MINUTEHAND_SEED=N.
     for (let seed = SEED; seed < SEED + HISTORIES; seed += 1) {
-      const history = new History(seed);
+      const history = new History(await choicesOf(seed));
       await history.play();
       expect(history.breaches, `seed ${seed}\n${history.log.join('\n')}`).toEqual([]);
       for (const event of history.events) events.add(event);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -100,7 +100,7 @@ describe('a tick that fails at a random write in a cluster with a random history
       });
       let tried = 0;
       await fc.assert(
-        fc.asyncProperty(some, async ({ growth, fault, write }) => {
+        fc.property(some, async ({ growth, fault, write }) => {
           const { objects, now } = await ageCluster(growth);
           const { writes, end } = await undisturbed(inMemory(objects, now), now, now);
           if (writes === 0) return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
@@ -37,7 +37,7 @@ describe('a random history of 500 ticks with SnapshotSchedules', () => {
       // Shrinking replays thousands of histories, so it is opt-in.
       const amount = { ...propertyOptions(property), endOnFailure: MIN_HISTORY_LENGTH === TICKS };
       await fc.assert(
-        fc.asyncProperty(someHistory(troubled), async (history) => {
+        fc.property(someHistory(troubled), async (history) => {
           made += (await runHistory(...history)).runs;
         }),
         amount,

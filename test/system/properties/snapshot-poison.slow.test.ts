@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -36,7 +36,7 @@ describe('one corrupted object of a SnapshotSchedule', () => {
       const some = fc.record({ growth: someShortHistory, seed: fc.nat() });
       const what = new Set<string>();
       await fc.assert(
-        fc.asyncProperty(some, async ({ growth, seed }) => {
+        fc.property(some, async ({ growth, seed }) => {
           const { objects, now } = await ageCluster(growth);
           const whole = unrelatedObjects(now);
           const clean = toldOfApart([...objects, ...whole], now);
@@ -44,7 +44,7 @@ describe('one corrupted object of a SnapshotSchedule', () => {
           const poisons = fc
             .constantFrom(...victims)
             .chain((victim) => somePoisoned(victim).map((poisoned) => ({ victim, poisoned })));
-          for (const { victim, poisoned } of fc.sample(poisons, { numRuns: POISONS, seed })) {
+          for (const { victim, poisoned } of await fc.sample(poisons, { numRuns: POISONS, seed })) {
             what.add(poisoned.what);
             const id = keyId(keyOf(victim));
             const dirty = objects.map((object) => (keyId(keyOf(object)) === id ? poisoned.object : object));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Change } from '#core/model/change.ts';
 import { parseInstant } from '#core/time/instant.ts';
@@ -81,8 +81,8 @@ function told({ objects, now, grace }: DueSlotsCase): Told {
 describe('the due slots of a SnapshotSchedule', () => {
   test(
     'match a minute-by-minute reference model, with jitter, clock changes, deadlines and holds',
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(someDueSlotsCase, (one) => {
           expect(told(one)).toEqual(expected(one));
         }),

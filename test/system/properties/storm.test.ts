@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import type { Settings } from '#core/kind/kind.ts';
@@ -112,43 +112,36 @@ describe('a backlog of Plans after an outage', () => {
     async () => {
       const seen = { ticks: 0, expired: 0, deferred: 0 };
       await fc.assert(
-        fc.asyncProperty(
-          someOwed,
-          someLimits,
-          fc.integer({ min: 0, max: 600 }),
-          async (owed, limits, late) => {
-            const start = instant(NIGHT + 12 * 60 + 10 + late);
-            const store = memoryStore({ objects: owed.map(planOf), now: start });
-            const settings = settingsOf(limits);
-            let left: readonly Owed[] = owed;
-            const expired: string[] = [];
-            for (let tick = 0; left.length > 0; tick += 1) {
-              expect(tick).toBeLessThan(MANY);
-              const now = instant(start + tick * 60);
-              const want = expected(left, now, limits);
-              const { changeSet } = await runTick(store, now, settings);
-              const told = toldBy(changeSet);
-              expect(told).toEqual(want);
-              for (const { verdict } of changeSet.schedules) {
-                if (verdict.code === 'deferred')
-                  expect(verdict.detail).toMatch(
-                    /^--max-creates(-per-lane)? \d is used up .*by older slots$/,
-                  );
-              }
-              const over = new Set([...told.fired, ...told.expired]);
-              left = left.filter((one) => !over.has(idOf(one)));
-              expired.push(...told.expired);
-              seen.ticks += 1;
-              seen.deferred += told.deferred.length;
+        fc.property(someOwed, someLimits, fc.integer({ min: 0, max: 600 }), async (owed, limits, late) => {
+          const start = instant(NIGHT + 12 * 60 + 10 + late);
+          const store = memoryStore({ objects: owed.map(planOf), now: start });
+          const settings = settingsOf(limits);
+          let left: readonly Owed[] = owed;
+          const expired: string[] = [];
+          for (let tick = 0; left.length > 0; tick += 1) {
+            expect(tick).toBeLessThan(MANY);
+            const now = instant(start + tick * 60);
+            const want = expected(left, now, limits);
+            const { changeSet } = await runTick(store, now, settings);
+            const told = toldBy(changeSet);
+            expect(told).toEqual(want);
+            for (const { verdict } of changeSet.schedules) {
+              if (verdict.code === 'deferred')
+                expect(verdict.detail).toMatch(/^--max-creates(-per-lane)? \d is used up .*by older slots$/);
             }
-            seen.expired += expired.length;
-            const made = store.objects().filter(({ kind }) => kind === 'BackupJob');
-            expect(made.length).toBe(owed.length - expired.length);
-            expect(new Set(made.map(({ metadata }) => metadata.ownerReferences?.[0]?.uid)).size).toBe(
-              made.length,
-            );
-          },
-        ),
+            const over = new Set([...told.fired, ...told.expired]);
+            left = left.filter((one) => !over.has(idOf(one)));
+            expired.push(...told.expired);
+            seen.ticks += 1;
+            seen.deferred += told.deferred.length;
+          }
+          seen.expired += expired.length;
+          const made = store.objects().filter(({ kind }) => kind === 'BackupJob');
+          expect(made.length).toBe(owed.length - expired.length);
+          expect(new Set(made.map(({ metadata }) => metadata.ownerReferences?.[0]?.uid)).size).toBe(
+            made.length,
+          );
+        }),
         { ...propertyOptions('storms'), endOnFailure: true },
       );
       expect(seen.expired).toBeGreaterThan(50);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import { fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
@@ -20,7 +20,7 @@ test('without --config, every command starts or predicts the same runs as the in
   }
   let started = 0;
   await fc.assert(
-    fc.asyncProperty(scenarios, async (scenario) => {
+    fc.property(scenarios, async (scenario) => {
       const installed = installation(scenario.config, scenario);
       server.reset([...installed, ...scenario.schedules]);
       const cluster = {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { cronJob, defragPolicy, plan } from '#test/explain/simulation/support/schedules.ts';
 import { Crash } from '#test/fakes/memory-store.ts';
@@ -73,7 +73,7 @@ test.each(Object.entries(SCHEDULES))(
   'with random outcomes, TTLs, history limits, gaps and killed ticks, the history of %s has every run that a tick could see, and no other',
   async (name, scheduleOf) => {
     let compared = 0;
-    const property = fc.asyncProperty(scenario, async (given) => {
+    const property = fc.property(scenario, async (given) => {
       const { ttl, isLarge, fates, steps } = given;
       const config = { cronJob: name.includes('Minutehand') ? 'manage' : 'observe' };
       const cluster = simulatedCluster(withTarget(scheduleOf(given)), {

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Parser, parseAllDocuments } from 'yaml';
 import type { DiffDocument } from '#review/diff/documents/diff-schema.ts';
@@ -54,7 +54,7 @@ function withComments(text: string, choices: readonly number[]): string {
 }
 
 const CHOICES = fc.array(fc.nat(COMMENTS.length * 2), { minLength: 37, maxLength: 37 });
-const ONCE = { numRuns: 1, endOnFailure: true, unbiased: true };
+const ONCE = { numRuns: 1, endOnFailure: true, plugins: [fc.unbiased()] };
 
 /** Leaves out the positions, which comments move. */
 function verdictOf({ code, stdout }: CliResult) {
@@ -85,7 +85,7 @@ test.each(changeNames().map((name, index) => [name, index] as const))(
     const loaded = loadChange(name);
     const change = { ...loaded, args: [...(loaded.args ?? []), '-o', 'json'] };
     const expected = verdictOf(await runChange(change));
-    const property = fc.asyncProperty(CHOICES, async (choices) => {
+    const property = fc.property(CHOICES, async (choices) => {
       const [base, head] = [withComments(change.base, choices), withComments(change.head, choices)];
       expect(verdictOf(await runChange({ ...change, base, head }))).toEqual(expected);
     });
@@ -118,7 +118,7 @@ test.for(readdirSync(REPOSITORIES).map((name, index) => [name, index] as const))
     const expected = await repositoryVerdict(files);
     // A template is not YAML, so a comment in it may end up inside a value.
     const isYaml = (file: string) => /\.ya?ml$/.test(file) && !file.includes('/templates/');
-    const property = fc.asyncProperty(CHOICES, async (choices) => {
+    const property = fc.property(CHOICES, async (choices) => {
       const entries = Object.entries(files).map(([file, text]) => [
         file,
         isYaml(file) ? withComments(text, choices) : text,
@@ -136,7 +136,7 @@ test('comments never hide the deletion of a claim, or of the storage of a chart'
     values: { persistence: { uploads: { size: '50Gi' } } },
   });
   const job = cronJob('job', '0 1 * * *');
-  const property = fc.asyncProperty(CHOICES, async (choices) => {
+  const property = fc.property(CHOICES, async (choices) => {
     const data = withComments(claim + wiki, choices);
     const files = { 'base/job.yaml': job, 'base/data.yaml': data, 'repo/job.yaml': job };
     expect((await repositoryVerdict(files)).deletions).toEqual(['deletes-data', 'deletes-data']);

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { DiffDocument } from '#review/diff/documents/diff-schema.ts';
 import { cronJob, inDirectory } from '#test/support/repository-files.ts';
@@ -159,7 +159,7 @@ describe('a problem on both sides', () => {
       { 'v.yaml': cronJob('v', 'x') },
       { 'README.md': '' },
     ];
-    const property = fc.asyncProperty(fc.subarray(parts, { minLength: 1 }), async (chosen) => {
+    const property = fc.property(fc.subarray(parts, { minLength: 1 }), async (chosen) => {
       const tree: Files = Object.assign({}, ...chosen);
       expect(await diff(tree, tree, '--detailed-exitcode')).toMatchObject({ code: 0, broken: [] });
     });

@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createNamespaceQueue } from '#app/tick/apply/namespace-queue.ts';
 
@@ -13,7 +13,7 @@ test('with any delays and slow namespaces, each task runs once, after the earlie
   });
   const rounds = fc.array(fc.array(task, { maxLength: 20 }), { maxLength: 4 });
   await fc.assert(
-    fc.asyncProperty(rounds, async (given) => {
+    fc.property(rounds, async (given) => {
       const queue = createNamespaceQueue(2);
       const tasks = given.map((list, round) => list.map((one) => ({ ...one, round, runs: 0 })));
       const unfinished = () => tasks.flat().filter(({ runs }) => runs === 0);

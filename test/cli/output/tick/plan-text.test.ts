@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { planText } from '#cli/output/tick/plan-text.ts';
 import { quietText } from '#cli/output/tick/quiet-text.ts';
@@ -282,9 +282,9 @@ test('the plan wraps lines for a narrow terminal without losing words', () => {
     if (line.startsWith(' ')) expect(line.length).toBeLessThanOrEqual(60);
 });
 
-test('the plan escapes control characters in names, expressions and conditions', () => {
+test('the plan escapes control characters in names, expressions and conditions', async () => {
   const hostile = fc.string({ unit: 'binary', maxLength: 20 }).map((text) => `\u001b[2J\r\n\u202e${text}`);
-  fc.assert(
+  await fc.assert(
     fc.property(hostile, hostile, hostile, (name, expression, message) => {
       const given = [
         policy(name, { schedule: expression }),

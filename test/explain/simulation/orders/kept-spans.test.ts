@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { instant } from '#core/time/instant.ts';
 import { newPodSpanStore } from '#explain/simulation/orders/kept-spans.ts';
@@ -51,8 +51,8 @@ describe('the limit on pod spans in a simulation report', () => {
     expect(kept([0, 1], room)).toEqual([]);
   });
 
-  test('keeps all spans of the lowest indexes, for any input order', () => {
-    fc.assert(
+  test('keeps all spans of the lowest indexes, for any input order', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(30), { maxLength: 80 }), fc.integer({ min: 1, max: 40 }), (all, left) => {
         const room = { left };
         const some = kept(all, room).flatMap((place) => place ?? []);

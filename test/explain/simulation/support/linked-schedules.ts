@@ -1,6 +1,6 @@
 /** Random schedules that are linked in every way that a simulation knows. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { type Instant, instant } from '#core/time/instant.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   formatIntervals,
@@ -23,8 +23,8 @@ test('parsing index ranges drops malformed and out-of-range entries', () => {
   expect(formatIntervals(parseIntervals('0-2,x,4-,5,8-12,20', 10))).toBe('0-2,5,8,9');
 });
 
-test('formatting and parsing index ranges round-trips', () => {
-  fc.assert(
+test('formatting and parsing index ranges round-trips', async () => {
+  await fc.assert(
     fc.property(indexes, (list) => {
       const intervals = intervalsOf(list);
       expect(parseIntervals(formatIntervals(intervals), END)).toEqual(intervals);
@@ -32,8 +32,8 @@ test('formatting and parsing index ranges round-trips', () => {
   );
 });
 
-test('operations on index ranges agree with operations on sets', () => {
-  fc.assert(
+test('operations on index ranges agree with operations on sets', async () => {
+  await fc.assert(
     fc.property(indexes, indexes, fc.nat({ max: 10 }), (a, b, count) => {
       const [left, right] = [intervalsOf(a), intervalsOf(b)];
       const all = new Set([...a, ...b]);

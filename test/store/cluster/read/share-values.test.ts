@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { deduplicateInPlace } from '#store/cluster/read/share-values.ts';
 
@@ -8,7 +8,7 @@ test('shareValues reuses equal subtrees of the previous object', () => {
   expect(value?.spec).toBe(previous?.spec);
 });
 
-test('shareValues never changes the value', () => {
+test('shareValues never changes the value', async () => {
   const part = fc.constantFrom<unknown>(
     null,
     1,
@@ -29,5 +29,5 @@ test('shareValues never changes the value', () => {
     deduplicateInPlace(value, JSON.parse(b));
     expect(value).toEqual(JSON.parse(a));
   });
-  fc.assert(property, { numRuns: 500 });
+  await fc.assert(property, { numRuns: 500 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { FieldPath } from '#core/object/object.ts';
 import { jsonOffset } from '#store/directory/files/state-place.ts';
@@ -24,8 +24,8 @@ describe('jsonOffset', () => {
     expect(TEXT.slice(jsonOffset(TEXT, path)).startsWith(start)).toBe(true);
   });
 
-  test('finds a generated value after any other JSON', () => {
-    fc.assert(
+  test('finds a generated value after any other JSON', async () => {
+    await fc.assert(
       fc.property(
         fc.json(),
         fc.string(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { acquireLock, holdsLock, releaseLock } from '#store/directory/files/lock.ts';
@@ -203,7 +203,7 @@ describe('concurrent processes', () => {
     ['a truncated lock', '{'],
   ])('exactly one acquires %s, in any order of operations', async (_case, text) => {
     await fc.assert(
-      fc.asyncProperty(fc.scheduler(), async (scheduler) => {
+      fc.property(fc.scheduler(), async (scheduler) => {
         const disk = await diskWithLock(text);
         const files = interleaved(disk.files, scheduler);
         const opening = [0, 1, 2].map((id) => openOn(disk, [], { files, holder: `machine ${id} contender` }));
@@ -219,7 +219,7 @@ describe('concurrent processes', () => {
 
   test('at most one holds the lock if it is released while others acquire it', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.scheduler(), async (scheduler) => {
+      fc.property(fc.scheduler(), async (scheduler) => {
         const disk = await diskWithLock(undefined);
         const place = { root: STATE, clock: () => MS, isDead: () => false };
         const first = { ...place, files: disk.files, holder: 'machine 0 first' };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
 

@@ -1,4 +1,4 @@
-import type fc from 'fast-check';
+import type * as fc from 'fast-check';
 import type { ReadMode } from '#app/tick/read-mode.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import type { Instant } from '#core/time/instant.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** The generators for the fields of a step, for any kind of schedule. */
 interface StepParts<Act, Trouble> {

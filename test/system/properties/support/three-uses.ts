@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { dailySchedule } from '#test/support/installation.ts';
 import { list } from '#test/support/manifests.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 

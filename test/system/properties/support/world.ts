@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, KubeObject, Metadata } from '#core/object/object.ts';
 import { formatInstant, type Instant, instant, parseInstant } from '#core/time/instant.ts';

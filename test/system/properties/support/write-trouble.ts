@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { FailureKind } from '#store/port.ts';
 import type { Fault, Write, WriteRequest } from './faulty-store.ts';
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { type FiringChanges, firingChanges } from '#review/diff/compare/firings/firing-changes.ts';
@@ -141,8 +141,8 @@ describe('classifying firings as added, removed or moved', () => {
     .uniqueArray(fc.integer({ min: 0, max: 4 * DAY }), { maxLength: 60 })
     .map((numbers) => at(...numbers.sort((a, b) => a - b)));
 
-  test('every firing is exactly one of unchanged, added, removed or moved', () => {
-    fc.assert(
+  test('every firing is exactly one of unchanged, added, removed or moved', async () => {
+    await fc.assert(
       fc.property(firings, firings, (before, after) => {
         const { added, removed, moved } = firingChanges(before, after);
         const gone = [...minutes(removed), ...minutes(moved.map(({ from }) => from))];
@@ -155,8 +155,8 @@ describe('classifying firings as added, removed or moved', () => {
     );
   });
 
-  test('moves keep their order and never exceed eighteen hours', () => {
-    fc.assert(
+  test('moves keep their order and never exceed eighteen hours', async () => {
+    await fc.assert(
       fc.property(firings, firings, (before, after) => {
         const { moved } = firingChanges(before, after);
         const targets = moved.map(({ to }) => to.slot);
@@ -166,8 +166,8 @@ describe('classifying firings as added, removed or moved', () => {
     );
   });
 
-  test('the daily counts are sorted and add up to the total change', () => {
-    fc.assert(
+  test('the daily counts are sorted and add up to the total change', async () => {
+    await fc.assert(
       fc.property(firings, firings, (before, after) => {
         const { days } = firingChanges(before, after);
         const change = days.reduce((sum, day) => sum + day.after - day.before, 0);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { instant } from '#core/time/instant.ts';
 import type { Firing } from '#review/diff/compare/firings/firings.ts';
@@ -53,8 +53,8 @@ test.each([
   ['dense firings', 2, 30],
 ])(
   'pairFirings finds the most pairs at the least distance, without crossing, for %s',
-  (_name, days, maxLength) => {
-    fc.assert(
+  async (_name, days, maxLength) => {
+    await fc.assert(
       fc.property(firings(days, maxLength), firings(days, maxLength), (from, to) => {
         const pairs = pairFirings(from, to);
         expect(measured(pairs, from, to)).toEqual(bestOf(from, to));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { someStart } from '#test/system/properties/support/snapshot/grown-world.ts';
 import { someSchedules } from '#test/system/properties/support/timetable.ts';
 import type { OrderHistory } from './history.ts';

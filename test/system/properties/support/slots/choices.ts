@@ -1,6 +1,6 @@
 /** The random parts of a history. Everything follows from its seed. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Clock, localTime, referenceOf, type Sketch, secondsAt, type Times } from './sketch.ts';
 
 /** Each starts an hour before a clock change. */
@@ -17,8 +17,10 @@ const NIGHTS: readonly Clock[] = [
 /** Forty days around the end of a month. */
 const WEEKS: Clock = { start: '2027-03-15T00:00:00Z', stepSeconds: 8 * 3600, zone: 'Etc/UTC' };
 
-export function choicesOf(seed: number) {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 2000 });
+export type Choices = Awaited<ReturnType<typeof choicesOf>>;
+
+export async function choicesOf(seed: number) {
+  const numbers = await fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 2000 });
   const below = (limit: number): number => numbers.pop() % limit;
   const pick = <T>(...items: T[]): T => items[below(items.length)];
   const percent = (share: number): boolean => below(100) < share;

@@ -1,7 +1,7 @@
 /** Plays one random history of four schedules, and collects the breaches of the invariants. */
 
 import type { KubeObject } from '#core/object/object.ts';
-import { choicesOf } from './choices.ts';
+import type { Choices } from './choices.ts';
 import { type Kill, slotCluster } from './cluster.ts';
 import {
   type Actor,
@@ -47,7 +47,7 @@ export class History {
   readonly log: string[] = [];
   /** How often each kind of event has happened, which shows that the invariants were exercised. */
   readonly events: string[] = [];
-  private readonly choose: ReturnType<typeof choicesOf>;
+  private readonly choose: Choices;
   private readonly ledger: Ledger;
   private readonly cluster: ReturnType<typeof slotCluster>;
   private readonly shards: readonly string[][];
@@ -63,8 +63,8 @@ export class History {
   /** The schedules that were edited since the last complete tick. */
   private readonly edited = new Set<string>();
 
-  constructor(seed: number) {
-    this.choose = choicesOf(seed);
+  constructor(choices: Choices) {
+    this.choose = choices;
     const { clock, sketches, percent } = this.choose;
     const managed = sketches.filter(({ type }) => type !== 'native');
     this.ledger = {

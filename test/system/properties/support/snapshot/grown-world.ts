@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { KubeObject } from '#core/object/object.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import { type InitialState, someInitialState } from './arbitraries.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { someStepOf } from '#test/system/properties/support/some-step-of.ts';
 import { type WriteTrouble, writeTroubles } from '#test/system/properties/support/write-trouble.ts';
 import {
