@@ -51,6 +51,13 @@ function noValidToken(user: KubeconfigEntry<User>): string {
   return `${provider} returned no valid token; log in again, or use the exec plugin of your provider`;
 }
 
+/** The token that the provider `azure` or `gcp` has stored. Its `cmd-path`, which would renew it, never runs. */
+function unexpiredAccessToken(config: Readonly<Record<string, string>>, now: number): string | undefined {
+  const { 'access-token': token, expiry, 'expires-on': seconds } = config;
+  const end = expiry ? Date.parse(expiry) : Number.parseInt(seconds ?? '', 10) * 1000;
+  return end < now ? undefined : token;
+}
+
 /** Selects the source of the Authorization header, in kubectl's order, as fields of a `KubeConfig` user. */
 async function loginOf(user: KubeconfigEntry<User>, owner: string, context: ConnectContext) {
   const { token, tokenFile, username, password, 'auth-provider': provider } = user.value;
@@ -69,12 +76,10 @@ async function loginOf(user: KubeconfigEntry<User>, owner: string, context: Conn
   const stored =
     name === 'oidc'
       ? await currentIdToken(config ?? {}, user.file, owner, context)
-      : config?.['access-token'];
+      : unexpiredAccessToken(config ?? {}, context.clock());
   if (!stored) throw new ConnectionError(noValidToken(user));
   checkToken(stored, `the auth-provider token of ${owner}`);
-  if (name === 'oidc') return { token: stored, expires: refreshTimeOf(stored) };
-  // The client would run `cmd-path` in a shell.
-  return { authProvider: { name, config: { ...config, 'cmd-path': undefined } } };
+  return { token: stored, expires: name === 'oidc' ? refreshTimeOf(stored) : undefined };
 }
 
 /**
@@ -106,9 +111,9 @@ export async function userCredentials(
     { name: cluster.name, server, caData: ca.data, caFile: ca.file, tlsServerName, skipTLSVerify },
     { name: user.name, ...keyPair, ...login },
   );
-  const { tls, headers } = await applyKubeConfig(config, ({ code, path, message }) => {
+  const { tls, headers } = await applyKubeConfig(config, ({ path, message }) => {
     const what = [ca, cert, key].find(({ file }) => file === path)?.field ?? 'a certificate or key file';
-    return code ? `${what} cannot be read: ${message}` : noValidToken(user);
+    return `${what} cannot be read: ${message}`;
   });
   checkCertificate(tls.ca, ca.what);
   if (tls.key && !tls.cert) throw new ConnectionError(`${owner} has a client-key and no client-certificate`);
