@@ -1,4 +1,5 @@
-import { execa, type Options, type Result } from 'execa';
+// execa is imported on first use. Loading it fails on an old Node, before the library could name the cause.
+import type { Options, Result } from 'execa';
 
 export interface ProgramOptions {
   readonly cwd?: string | undefined;
@@ -33,6 +34,7 @@ export async function runProgram(
   args: readonly string[],
   { cwd, env, extendEnv = true, cleanup = true, input, timeoutMs, mostBytes }: ProgramOptions,
 ): Promise<ProgramResult> {
+  const { execa } = await import('execa');
   const result = await execa(program, args, {
     ...(cwd === undefined ? {} : { cwd }),
     ...(env === undefined ? {} : { env }),
@@ -55,6 +57,7 @@ export async function* streamProgram(
   args: readonly string[],
   options: Pick<Options, 'cwd' | 'env' | 'extendEnv' | 'cleanup' | 'cancelSignal'>,
 ): AsyncGenerator<Uint8Array, { readonly ok: true } | Extract<ProgramResult, { ok: false }>> {
+  const { execa } = await import('execa');
   const child = execa(program, args, {
     ...options,
     stdin: 'ignore',
