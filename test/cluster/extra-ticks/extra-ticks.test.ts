@@ -274,6 +274,8 @@ function define() {
       for (const name of names) await createPlan(name);
       // This run is first in the queue, and no command waits for it.
       await expectSuccess('run plan/db -n shop');
+      // Creation times are whole seconds, and runs of the same second take turns by name.
+      await sleep(1000);
       let mostAtOnce = 0;
       let isDone = false;
       const users = Promise.all([command(`run plan/a ${WAIT}`), command(`run plan/b ${WAIT}`)]).finally(
