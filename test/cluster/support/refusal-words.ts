@@ -14,6 +14,8 @@ function wordOf({ field = '', message = '' }: Cause): string {
   const text = message
     // Kubernetes 1.34 says "characters" for label values.
     .replace(/63 characters$/, (old) => (field.endsWith('labels') ? '63 bytes' : old))
+    // Kubernetes 1.38 has reworded this.
+    .replace('must be set when maxFailedIndexes is set', 'when maxFailedIndexes is specified')
     .replace(/Invalid value: \{.*\}: /, 'Invalid value: ')
     .replace(/must be '[0-9a-f]{8}-[0-9a-f-]{27}'/, 'must be the uid of the Job');
   return `${text.endsWith('no more than 63 bytes') ? 'metadata.name' : field}: ${text}`;

@@ -44,7 +44,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
     {
       name: 'an empty schedule',
       field: 'spec.schedule',
-      says: 'should be at least 1 chars long',
+      says: 'be at least 1 char',
       offline: 'spec.schedule is empty',
       accepted: { schedule: '0 3 * * 0' },
       refused: { schedule: '' },
@@ -178,7 +178,7 @@ export const LIMIT_CASES: readonly RuleCase[] = [
     {
       name: 'an empty list of repositories',
       field: 'spec.repositories',
-      says: 'should have at least 1 items',
+      says: 'have at least 1 item',
       offline: 'spec.repositories is empty',
       accepted: { repositories: [NAS] },
       refused: { repositories: [] },
