@@ -1,3 +1,4 @@
+import { listItems } from '#backups/api/parameter-lists.ts';
 import { matchesGlob } from '#core/text/name-glob.ts';
 
 /**
@@ -5,7 +6,6 @@ import { matchesGlob } from '#core/text/name-glob.ts';
  * `*` matches any text, and every other character matches itself.
  */
 export function isExcludedDatabase(name: string, excludeDatabases: string | undefined): boolean {
-  const list = (excludeDatabases ?? '').replace(/^ +| +$/g, '');
-  const globs = list.split(/\s*,\s*/).map((pattern) => pattern.replace(/[?[]/g, '[$&]'));
+  const globs = listItems(excludeDatabases).map((pattern) => pattern.replace(/[?[]/g, '[$&]'));
   return globs.some((glob) => matchesGlob(glob, name));
 }

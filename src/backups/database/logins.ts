@@ -1,5 +1,6 @@
 /** Orders the logins that a pod tries. It takes the first whose user and password exist, which only it can see. */
 
+import { listItems } from '#backups/api/parameter-lists.ts';
 import type { Parameters } from '#backups/api/parameters.ts';
 import type { Protocol } from './engine.ts';
 import { type Source, textSource, type WorkloadLogin } from './variables.ts';
@@ -176,7 +177,7 @@ function loginsWithKey(source: LoginSource): readonly Login[] {
   const { parameters, secret, workloadSecret, stated } = source;
   const others = workloadSecret && workloadSecret !== secret ? [workloadSecret] : [];
   const { passwordKey } = parameters;
-  if (passwordKey) return [secret, ...others].map((one) => loginWithKey(one, passwordKey.split(','), source));
+  if (passwordKey) return [secret, ...others].map((one) => loginWithKey(one, listItems(passwordKey), source));
 
   // An application's user of MongoDB usually exists only in its own database, so the server's administrator is first.
   const first = source.protocol === 'mongodb' && !parameters['secret'] ? statedLogins(source) : [];

@@ -1,6 +1,7 @@
 /** The file or databases that a restore overwrites, as far as the objects show them. Only a pod can read a Secret. */
 
 import { strategyRefOf } from '#backups/api/backup-status.ts';
+import { listItems } from '#backups/api/parameter-lists.ts';
 import { annotatedParameters, type Parameters, recordedParameters } from '#backups/api/parameters.ts';
 import { isOfSameApplication } from '#backups/api/plan-backups.ts';
 import { engineOf } from '#backups/database/engine.ts';
@@ -79,9 +80,9 @@ function databaseConflict(
   { backup, parameters }: RestoreRequest,
   held: readonly string[],
 ): DestinationConflict | undefined {
-  const selection = parameters['databases']?.trim();
-  if (!selection || selection === recordedParameters(backup)['databases']?.trim()) return undefined;
-  const named = selection.split(',').map((name) => name.trim());
+  const named = listItems(parameters['databases']);
+  const recorded = listItems(recordedParameters(backup)['databases']);
+  if (named.length === 0 || named.join() === recorded.join()) return undefined;
   const others = held.filter((name) => !named.includes(name));
   if (others.length === 0 || named.includes('*')) return undefined;
   return {

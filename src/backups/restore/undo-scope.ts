@@ -1,5 +1,6 @@
 /** Aims an undo Backup, and its later restore, at exactly the data that a restore overwrites. */
 
+import { listItems } from '#backups/api/parameter-lists.ts';
 import { type Parameters, recordedParameters } from '#backups/api/parameters.ts';
 import { isExcludedDatabase } from '#backups/data-loss/excluded-databases.ts';
 import { engineOf, protocolOf } from '#backups/database/engine.ts';
@@ -59,8 +60,8 @@ export function unselectedDatabases(
   selection: string | undefined,
   { database, into }: Parameters,
 ): readonly string[] {
-  const names = selection?.split(',').map((name) => name.trim());
-  if (!selection || !names || names.includes('*')) return [];
+  const names = listItems(selection);
+  if (names.length === 0 || names.includes('*')) return [];
   const one = into || (database === '*' ? undefined : database);
   return (one ? [one] : (source.contents?.databases ?? [])).filter((name) => !names.includes(name));
 }

@@ -6,6 +6,8 @@ const EMPTY = { size: 10_000 };
 const MIGRATED = { size: 260_000, writer: 'new' };
 const PRODUCTION = { writer: 'production' };
 const STAGING = { writer: 'staging', size: 300_000 };
+const BOTH = { parameters: { databases: 'orders\nloans' }, contents: { databases: ['orders', 'loans'] } };
+const ONE = { ...BOTH, ...EMPTY, contents: { databases: ['orders'], missing: ['no database loans'] } };
 const shared = (s) =>
   s
     .nights(2, PRODUCTION, STAGING)
@@ -133,6 +135,9 @@ test.each([
     'offers 2 1',
     (s) => s.nights(1).nights(1, { contents: { stale: ['It is a week behind.'] } }),
   ],
+  ['a lost database that the Plan names', 'takes 1, not 3 2', (s) => s.nights(1, BOTH).nights(2, ONE)],
+  ['the same for nine days', 'offers 1 10', (s) => s.nights(1, BOTH).wait(8).nights(1, ONE)],
+  ['a named database that never existed', 'takes 2', (s) => s.nights(2, ONE)],
   ['a rebuild', 'takes 2, not 4 3', (s) => s.nights(2).rebuild().nights(2, MIGRATED)],
   [
     'a rebuild with a Backup eight days later',

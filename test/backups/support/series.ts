@@ -1,4 +1,5 @@
 import { backupsOfPlan } from '#backups/api/plan-backups.ts';
+import { PARAMETER_PREFIX } from '#backups/api/resources.ts';
 import { lossReports } from '#backups/data-loss/data-loss-findings.ts';
 import { nextFloors } from '#backups/driver/backup/next-floors.ts';
 import { expiredBackups, judgeBackups } from '#backups/retention/verdict.ts';
@@ -59,6 +60,7 @@ export class Series {
       contents = { databases: ['orders'] },
       strategy = 'postgres-s3',
       file = name,
+      parameters = {},
       ...annotations
     },
   ) {
@@ -80,6 +82,11 @@ export class Series {
           name: strategy,
         },
         takenAt: this.time,
+        ...(Object.keys(parameters).length > 0 && {
+          driverMetadata: Object.fromEntries(
+            Object.entries(parameters).map(([key, text]) => [PARAMETER_PREFIX + key, text]),
+          ),
+        }),
       },
       status: {
         phase: 'Ready',

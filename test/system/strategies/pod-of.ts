@@ -1,3 +1,4 @@
+import { withPlainLists } from '#backups/api/parameter-lists.ts';
 import { resolveTarget } from '#backups/database/target.ts';
 import { renderJobSpec } from '#backups/driver/job/job.ts';
 import { renderTemplate } from '#backups/driver/templates/template.ts';
@@ -29,6 +30,7 @@ export function podOf(
     Application: application,
     Target: resolveTarget({ application, parameters, strategyName: strategy }),
     ...variables,
+    Parameters: withPlainLists(parameters),
     Release: { Namespace: 'shop', ...(variables['Release'] as object) },
   });
   const rendered = renderJobSpec({ strategy: spec, parameters, render }, template, {});

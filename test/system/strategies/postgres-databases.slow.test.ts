@@ -2,6 +2,7 @@ import { readdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { listItems } from '#backups/api/parameter-lists.ts';
 import { DATABASE_PATTERNS, PATTERN_DATABASES } from '#test/support/database-patterns.ts';
 import { describeWith, suiteResources } from './pods.ts';
 import { useServer } from './postgres-backup.ts';
@@ -145,6 +146,38 @@ describeWith(['initdb'], 'PostgreSQL through an existing Secret', async () => {
     );
   });
 
+  test.each([
+    [{ excludeDatabases: 'billing\nshop\n' }, /^note: The Backup has the databases wiki "é"\. /],
+    [{ databases: 'billing, shop\n' }, /^note: The Backup has the databases billing, shop\. /],
+    [{ excludeDatabases: 'Shop' }, /^warning: The entry Shop in excludeDatabases .* the Backup has shop\./m],
+    [
+      { excludeDatabases: 'dropped' },
+      /^note: These entries in excludeDatabases match no database: dropped\./m,
+    ],
+    [
+      { excludeRows: 'audit tokens' },
+      /^warning: The entry audit tokens in excludeRows .* has public\.audit\./m,
+    ],
+    [
+      { excludeTables: 'Session' },
+      /^warning: The entry Session in excludeTables .* has public\."Session"\./m,
+    ],
+    [{ excludeTables: '"Session"\n audit', excludeRows: 'public.tokens,' }, /^(?!.*(warning|match no))/s],
+  ])('the lists %j give the message %s', async (parameters, expected) => {
+    await server.sql('CREATE TABLE "Session" (); CREATE TABLE audit (); CREATE TABLE tokens ()', 'shop');
+    expect(await (await site(parameters)).backUp()).toMatchObject({
+      ok: true,
+      message: expect.stringMatching(expected),
+    });
+  });
+
+  test("an exclusion that matches nothing is reported for a Secret's only database too", async () => {
+    const pods = await site({ excludeRows: 'note' }, { db: { ...bitnami().db, dbname: 'shop' } });
+    expect(await pods.backUp()).toMatchObject(
+      passes('warning: The entry note in excludeRows matches no table'),
+    );
+  });
+
   test('find_databases excludes the same databases as isExcludedDatabase', async () => {
     for (const name of PATTERN_DATABASES) await server.sql(`CREATE DATABASE "${name}"`);
     const script = `sql() { psql -XAtq -v ON_ERROR_STOP=1 -d "$@"; }
@@ -152,9 +185,13 @@ describeWith(['initdb'], 'PostgreSQL through an existing Secret', async () => {
       . "$0" && find_databases postgres && cat "$tmp/found"`;
     const file = resolve('charts/minutehand/scripts/postgres/selection.sh');
     for (const [list, expected] of DATABASE_PATTERNS) {
-      const { stdout } = await execa('bash', ['-c', script, file, await directory(), list], {
-        env: server.env,
-      });
+      const { stdout } = await execa(
+        'bash',
+        ['-c', script, file, await directory(), listItems(list).join()],
+        {
+          env: server.env,
+        },
+      );
       const found = stdout.split('\0');
       expect(
         PATTERN_DATABASES.filter((name) => found.includes(`excluded ${name}`)),
@@ -209,7 +246,7 @@ describeWith(['initdb'], 'PostgreSQL through an existing Secret', async () => {
     [{ service: 'db.bank' }, 'must be the name of a Service in this namespace'],
     [{ service: 'db,other' }, 'must be the name of a Service in this namespace'],
     [{ port: '5432 host=other' }, 'must be a number'],
-    [{ databases: 'shop,shopp' }, 'The server has no database shopp.'],
+    [{ databases: 'sho,shopp' }, 'The server has no database sho, shopp.'],
     [{ databases: 'host=other' }, 'The server has no database host=other.'],
     [{ databases: '$(PGPASSWORD)' }, 'The server has no database $(PGPASSWORD).'],
   ])('the parameters %j fail the backup with "%s"', async (parameters, message) => {
@@ -224,7 +261,7 @@ describeWith(['initdb'], 'PostgreSQL through an existing Secret', async () => {
       await site({}, { db: { ...bitnami().db, dbname: 'gone' } }),
     ];
     const codes = () => Promise.all(sites.map(async (pods) => (await pods.backUp()).exitCode));
-    expect(await codes()).toEqual([1, 66, 1, 1]);
+    expect(await codes()).toEqual([1, 66, 0, 1]);
     for (const name of NAMES) await server.sql(`DROP DATABASE "${name.replaceAll('"', '""')}"`);
     expect(await codes()).toEqual([66, 66, 66, 66]);
   });

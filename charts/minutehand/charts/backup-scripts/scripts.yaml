@@ -132,7 +132,8 @@ command/restore.sh: |
 
   run_restore restore_with_command "${1:-}"
 command/run.sh: |
-  
+  . "${0%/*}/../shared/accounts.sh"
+
   check_command() {
     local step="$1" script="$2"
     [ -n "$script${COMMAND:-}" ] || fail "The BackupClass has no parameter $step. Set it to a shell command."
@@ -2842,6 +2843,7 @@ postgres/common.sh: |
   . "${0%/*}/../postgres/login.sh"
   . "${0%/*}/../postgres/child.sh"
   . "${0%/*}/../postgres/selection.sh"
+  . "${0%/*}/../postgres/matches.sh"
   . "${0%/*}/../postgres/tar.sh"
   . "${0%/*}/../postgres/pack.sh"
   . "${0%/*}/../postgres/unpack.sh"
@@ -2990,6 +2992,7 @@ postgres/dump-database.sh: |
   . "${0%/*}/../postgres/standby.sh"
   . "${0%/*}/../postgres/count.sh"
   . "${0%/*}/../postgres/exclusions.sh"
+  . "${0%/*}/../postgres/matches.sh"
   . "${0%/*}/../postgres/rewrites.sh"
   . "${0%/*}/../postgres/size.sh"
   . "${0%/*}/../postgres/space.sh"
@@ -3020,6 +3023,8 @@ postgres/dump-database.sh: |
   if is_countable dump; then record_tallies count_rows "$database"; fi
 
   excluded=$(report_exclusions "$database")
+  share_matches
+  collect_matches
   warn_about_settings
   if is_standby; then report_unlogged_tables "$database"; fi
 
@@ -3041,6 +3046,7 @@ postgres/dump.sh: |
   trap on_exit EXIT
   share_server
   use_login
+  share_matches
 
   if [[ -z ${DATABASES:-}${EXCLUDE_DATABASES:-} && -n ${PGDATABASE:-} ]]; then
     dump_one "${0%/*}/../postgres/dump-database.sh"
@@ -3052,7 +3058,7 @@ postgres/exclusions.sh: |
   pattern_options() { # OPTION PATTERNS
     local option=$1 patterns=$2 pattern
     if [[ -n $patterns && $(pg_dump --help) = *-and-children* ]]; then option+=-and-children; fi
-    while read -r pattern; do
+    while IFS= read -r pattern; do
       if [ -n "$pattern" ]; then echo "$option=$pattern"; fi
     done <<<"${patterns//,/$'\n'}"
   }
@@ -3610,6 +3616,42 @@ postgres/login.sh: |
   refuse_connection_string() { # MESSAGE...
     if ! is_plain "${PGDATABASE:-unset}"; then fail "$@"; fi
   }
+postgres/matches.sh: |
+  . "${0%/*}/../shared/unmatched.sh"
+
+  share_matches() { export MATCHES=${MATCHES:-$tmp}; }
+
+  collect_matches() {
+    collect_matches_of excludeTables "${EXCLUDE_TABLES:-}" defined
+    collect_matches_of excludeRows "${EXCLUDE_ROWS:-}" filled
+  }
+
+  collect_matches_of() { # PARAMETER PATTERNS FILE in $tmp with the oids of the tables that the dump holds
+    local parameter=$1 patterns=$2 held=$3 pattern found
+    if [ -z "$patterns" ]; then return 0; fi
+    while IFS= read -r pattern; do
+      if [[ $pattern = *'*'* ]]; then continue; fi
+      found=$(sql "$PGDATABASE" -v pattern="$pattern" <<<'RESET search_path; \dtvmsE :pattern')
+      if [ -n "$found" ]; then printf '%s\n' "$pattern"; fi
+    done <<<"${patterns//,/$'\n'}" >>"$MATCHES/$parameter.matched"
+    sql "$PGDATABASE" -v file="$tmp/$held" >>"$MATCHES/$parameter.held" <<'SQL'
+  \set held `paste -sd, :'file'`
+  SELECT oid::regclass FROM pg_class WHERE relkind IN ('r', 'p') AND oid IN (
+    SELECT unnest(ARRAY[id, pg_partition_root(id)]) FROM unnest(string_to_array(:'held', ',')::oid[]) id)
+  SQL
+  }
+
+  report_unmatched_tables() {
+    report_unmatched_of excludeTables "${EXCLUDE_TABLES:-}"
+    report_unmatched_of excludeRows "${EXCLUDE_ROWS:-}"
+  }
+
+  report_unmatched_of() { # PARAMETER PATTERNS
+    local parameter=$1 patterns=$2
+    if [ -z "$patterns" ]; then return 0; fi
+    { grep -vxFf "$MATCHES/$parameter.matched" <<<"${patterns//,/$'\n'}" || true; } |
+      report_unmatched "$parameter" table "$MATCHES/$parameter.held" >>"$tmp/warnings"
+  }
 postgres/method.sh: |
   
   choose_method() {
@@ -3652,6 +3694,9 @@ postgres/pack.sh: |
       exit 1
     fi
     expect_tables dump
+    cat "$log" >>"$tmp/warnings"
+    report_unmatched_tables
+    succeed >/dev/null
   }
 
   dump_all() { # SCRIPT
@@ -3673,6 +3718,8 @@ postgres/pack.sh: |
     if [ -f "$tmp/sizes" ]; then sort -n "$tmp/sizes" | tail -n1 >data-bytes; fi
     listed=$(printf '%s\n' "${names[@]}" | enumerate)
     note "The Backup has the databases $listed. To restore one alone, pass --parameter database=NAME."
+    report_unmatched_databases "${names[@]}"
+    report_unmatched_tables
     pass_on_success
   }
 
@@ -4681,7 +4728,8 @@ postgres/scratch.sh: |
     rm "$tmp/loading"
   }
 postgres/selection.sh: |
-  
+  . "${0%/*}/../shared/unmatched.sh"
+
   PROVIDER_DATABASES='rdsadmin|cloudsqladmin|azure_maintenance|azure_sys'
   GRANT_OR_EXCLUDE="PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases."
 
@@ -4689,14 +4737,16 @@ postgres/selection.sh: |
     local database=$1
     sql "$database" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" \
       -v provider="$PROVIDER_DATABASES" >"$tmp/found" <<'SQL'
-  SELECT regexp_split_to_array(btrim(:'wanted'), '\s*,\s*') AS wanted,
-    regexp_split_to_array(btrim(:'unwanted'), '\s*,\s*') AS unwanted \gset
+  SELECT string_to_array(:'wanted', ',') AS wanted, string_to_array(:'unwanted', ',') AS unwanted \gset
 
-  SELECT array_agg(replace(regexp_replace(name, $$[%_\\]$$, $$\\\&$$, 'g'), '*', '%')) AS patterns
+  SELECT coalesce(array_agg(replace(regexp_replace(name, $$[%_\\]$$, $$\\\&$$, 'g'), '*', '%')), '{}') AS patterns
   FROM unnest(:'unwanted'::text[]) name \gset
 
   SELECT string_agg(name, ', ') FROM unnest(:'wanted'::text[]) name
-  WHERE name NOT IN ('*', '') AND name NOT IN (SELECT datname FROM pg_database) \g :tmp/missing
+  WHERE name <> '*' AND name NOT IN (SELECT datname FROM pg_database) \g :tmp/missing
+
+  SELECT name FROM unnest(:'unwanted'::text[]) name
+  WHERE name NOT IN (SELECT datname FROM pg_database) \g :tmp/unmatched
 
   SELECT CASE
     WHEN datname = ANY(:'unwanted'::text[]) THEN 'excluded '
@@ -4769,8 +4819,12 @@ postgres/selection.sh: |
     forget_errors
     missing=$(tr -d '\0' <"$tmp/missing")
     if [ -n "$missing" ]; then
-      if lacks_all_named; then mark_no_database; else mark_if_server_is_empty; fi
-      fail "The server has no database $missing. Correct $ANNOTATION.databases."
+      missing="The server has no database $missing. Restore it, or correct $ANNOTATION.databases."
+      if lacks_all_named; then
+        mark_no_database
+        fail "$missing"
+      fi
+      record missing "$missing"
     fi
     while IFS= read -rd '' -u4 entry; do
       name=${entry#* }
@@ -4784,6 +4838,11 @@ postgres/selection.sh: |
         printf '%s\0' "$name"
       fi
     done 4<"$tmp/found"
+  }
+
+  report_unmatched_databases() { # NAME of each database in the Backup...
+    printf '%s\n' "$@" >"$tmp/held"
+    tr '\0' '\n' <"$tmp/unmatched" | report_unmatched excludeDatabases database "$tmp/held" >>"$tmp/warnings"
   }
 postgres/session.sh: |
   . "${0%/*}/../shared/one-server.sh"
@@ -7316,6 +7375,37 @@ redis/tls.sh: |
     exec openssl s_client -quiet -verify_quiet -connect "$host:$port" ${ca:+-CAfile "$ca" -verify_return_error} \
       ${client_key:+-cert "${ca%/*}/tls.crt" -key "$client_key"}
   }
+shared/accounts.sh: |
+  export PASSWORDS="${PASSWORDS:-$PWD/passwords}"
+
+  keep_passwords() ( # IDENTITY
+    umask 027
+    IDENTITY=$1 awk 'NF && ENVIRON["IDENTITY"] != "" { print ENVIRON["IDENTITY"], $0 }' >>"$PASSWORDS"
+  )
+
+  is_own_address() { # HOST
+    local name
+    for name in "${SERVICE:-}" ${PODS:-}; do
+      case $1 in "$name" | "$name.$NAMESPACE" | "$name.$NAMESPACE.svc" | "$name.$NAMESPACE.svc."*) return 0 ;; esac
+    done
+    return 1
+  }
+
+  usable_passwords() { # IDENTITY HOST of the target
+    if [ -z "$1" ] || [ ! -f "$PASSWORDS" ]; then return 0; fi
+    if [ -n "${HAS_OTHER_SECRET:-}" ] && ! is_own_address "$2"; then return 0; fi
+    IDENTITY=$1 awk '$1 "" != ENVIRON["IDENTITY"] "" { print substr($0, length($1) + 2) }' "$PASSWORDS"
+  }
+
+  fit_statements() { # LENGTH
+    LC_ALL=C awk -v room="$(($1 - 35))" '
+      !omitted && length(text $0) < room { text = text (NR > 1 ? " " : "") $0; next }
+      { omitted++ }
+      END {
+        if (omitted) text = text == "" ? "see the log of the pod." : text " (" omitted " more in the log of the pod)"
+        print text
+      }'
+  }
 shared/capacity.sh: |
   export UNKNOWN_CAPACITY="The capacity of the server is unknown, so its free space is not checked. \
   To have it checked, pass --parameter capacity with the size of its volumes."
@@ -7966,6 +8056,47 @@ shared/tally.sh: |
       echo 'The rows could not be counted, so this Backup is compared with others only by its size.' >&2
     fi
   }
+shared/unmatched.awk: |
+  
+  function plain(name) {
+    gsub(/["\047`]/, "", name)
+    if (noun == "table") sub(/.*\./, "", name)
+    return tolower(name)
+  }
+
+  function letters(name) {
+    gsub(/[0-9]/, "", name)
+    return name
+  }
+
+  function is_typo(a, b,    i) {
+    if ((length(a) < 4 && length(b) < 4) || letters(a) == letters(b)) return 0
+    for (i = 1; substr(a, i, 1) == substr(b, i, 1);) i++
+    return substr(a, i + 1) == substr(b, i + 1) || substr(a, i) == substr(b, i + 1) || substr(a, i + 1) == substr(b, i) ||
+      (substr(a, i, 2) == substr(b, i + 1, 1) substr(b, i, 1) && substr(a, i + 2) == substr(b, i + 2))
+  }
+
+  function similar_name(entry,    words, count, i, key) {
+    count = split(entry, words, /[][ \t;:|]+/)
+    words[0] = entry
+    for (i = 0; i <= count; i++) if (plain(words[i]) in names) return names[plain(words[i])]
+    for (i = 0; i <= count; i++) for (key in names) if (is_typo(plain(words[i]), key)) return names[key]
+    return ""
+  }
+
+  FILENAME != "-" { if ($0 != "") names[plain($0)] = $0; next }
+  $0 == "" || /\*/ { next }
+  (name = similar_name($0)) == "" { others = others (others == "" ? "" : ", ") $0; next }
+  {
+    print "warning: The entry " $0 " in " parameter " matches no " noun ", so the Backup has " name "." \
+      " To leave that out, write it in this way, with commas between the entries. Otherwise remove the entry."
+  }
+  END { if (others != "") print "note: These entries in " parameter " match no " noun ": " others "." }
+shared/unmatched.sh: |
+  
+  report_unmatched() { # PARAMETER database|table FILE
+    LC_ALL=C awk -v parameter="$1" -v noun="$2" -f "${0%/*}/../shared/unmatched.awk" "$3" -
+  }
 sqlite/check.sh: |
   
   query() { sqlite3 -bail -readonly 'file:copy?immutable=1' "$1" </dev/null; }
@@ -8304,7 +8435,8 @@ sqlite/test.sh: |
     judge_check answers TABLE
   fi
 storage/artifact-read.sh: |
-  
+  . "${0%/*}/../storage/passwords.sh"
+
   fetch_dump() {
     local expected size whole
     expected=${CHECKSUM:-$(record_field checksum)}
@@ -8349,9 +8481,11 @@ storage/artifact-read.sh: |
     for file in stored/*; do
       run_rclone decrypt moveto ":crypt:${file#*/}" "${file#*/}"
     done
+    split_passwords
   }
 storage/artifact-write.sh: |
   . "${0%/*}/../shared/drain.sh"
+  . "${0%/*}/../storage/passwords.sh"
 
   ENDING_ADVICE='To store unencrypted Backups, set the BackupClass parameter encryption to none.'
 
@@ -8425,6 +8559,7 @@ storage/artifact-write.sh: |
       fail "Encryption is requested, but Secret $KEY_SECRET is missing or has no key PASSPHRASE with one line." \
         "Create it in this namespace. $ENDING_ADVICE"
     fi
+    join_passwords "$encrypt"
     for file in dump roles; do
       [ -f $file ] || continue
       if $encrypt; then
@@ -8942,6 +9077,22 @@ storage/inspect.sh: |
       states=$states$state
       "$callback" "$state" "$address"
     done 3<artifacts
+  }
+storage/passwords.sh: |
+  
+  PASSWORD_MARK='#password '
+
+  join_passwords() { # true|false, whether ./roles will be encrypted
+    if $1 && [ -s passwords ]; then sed "s/^/$PASSWORD_MARK/" passwords >>roles; fi
+    rm -f passwords
+  }
+
+  split_passwords() {
+    grep -qs "^$PASSWORD_MARK" roles || return 0
+    if [ -n "${PASSWORDS_FOR:-}" ] && grep -qF "\"namespace\":\"$PASSWORDS_FOR\"" record; then
+      sed -n "s/^$PASSWORD_MARK//p" roles >passwords
+    fi
+    sed -i "/^$PASSWORD_MARK/d" roles
   }
 storage/survey.sh: |
   

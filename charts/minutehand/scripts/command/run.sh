@@ -3,7 +3,8 @@
 #
 # Reads: COMMAND, FORMAT, DATABASE, DATA_DIRECTORY and PLAN_PATH
 # Leaves: `shell` and shell_options from choose_shell, the command's error output in ./errors, and these variables in
-# its environment: DUMP, DATA_PATH, DB_CA_FILE and those of shared/connection.sh
+# its environment: DUMP, DATA_PATH, DB_CA_FILE, PASSWORDS and those of shared/connection.sh
+. "${0%/*}/../shared/accounts.sh"
 
 check_command() {
   local step="$1" script="$2"

@@ -11,6 +11,7 @@
 . "${0%/*}/../postgres/login.sh"
 . "${0%/*}/../postgres/child.sh"
 . "${0%/*}/../postgres/selection.sh"
+. "${0%/*}/../postgres/matches.sh"
 . "${0%/*}/../postgres/tar.sh"
 . "${0%/*}/../postgres/pack.sh"
 . "${0%/*}/../postgres/unpack.sh"

@@ -11,6 +11,7 @@ start_step dump
 trap on_exit EXIT
 share_server
 use_login
+share_matches
 
 if [[ -z ${DATABASES:-}${EXCLUDE_DATABASES:-} && -n ${PGDATABASE:-} ]]; then
   dump_one "${0%/*}/../postgres/dump-database.sh"

@@ -11,7 +11,7 @@
 pattern_options() { # OPTION PATTERNS
   local option=$1 patterns=$2 pattern
   if [[ -n $patterns && $(pg_dump --help) = *-and-children* ]]; then option+=-and-children; fi
-  while read -r pattern; do
+  while IFS= read -r pattern; do
     if [ -n "$pattern" ]; then echo "$option=$pattern"; fi
   done <<<"${patterns//,/$'\n'}"
 }

@@ -15,6 +15,9 @@ dump_one() { # SCRIPT
     exit 1
   fi
   expect_tables dump
+  cat "$log" >>"$tmp/warnings"
+  report_unmatched_tables
+  succeed >/dev/null
 }
 
 dump_all() { # SCRIPT
@@ -38,6 +41,8 @@ dump_all() { # SCRIPT
   if [ -f "$tmp/sizes" ]; then sort -n "$tmp/sizes" | tail -n1 >data-bytes; fi
   listed=$(printf '%s\n' "${names[@]}" | enumerate)
   note "The Backup has the databases $listed. To restore one alone, pass --parameter database=NAME."
+  report_unmatched_databases "${names[@]}"
+  report_unmatched_tables
   pass_on_success
 }
 

@@ -7,6 +7,7 @@
 #   The current artifact, ./listing and ./record (artifact.sh)
 # Leaves the files in ./stored, from which "unpack" moves them to ./dump and ./roles.
 # shellcheck shell=dash
+. "${0%/*}/../storage/passwords.sh"
 
 fetch_dump() {
   local expected size whole
@@ -53,4 +54,5 @@ unpack() {
   for file in stored/*; do
     run_rclone decrypt moveto ":crypt:${file#*/}" "${file#*/}"
   done
+  split_passwords
 }

@@ -5,7 +5,7 @@
 #   URI              the artifact's recorded URI, or nothing
 #   STEM, EXTENSION  the Backup's name in the storage, which is the artifact's if no URI is recorded
 #   The settings in the header of artifact-read.sh
-# Leaves ./dump and, if the artifact has it, ./roles, both decrypted. It changes nothing in the storage.
+# Leaves ./dump and, if the artifact has it, ./roles and ./passwords, all decrypted. It changes nothing in the storage.
 # shellcheck shell=dash
 set -eu
 . "${0%/*}/../storage/common.sh"

@@ -20,6 +20,7 @@ import { cozystackNotes } from '#backups/driver/recovery/cozystack.ts';
 import { PINNED_STRATEGY_ANNOTATION } from '#backups/driver/resources.ts';
 import { type JobBackupStrategySpec, readStrategy } from '#backups/driver/strategy.ts';
 import { type BackupOrigin, type SourceBackup, templateContext } from '#backups/driver/templates/context.ts';
+import { type PasswordScope, passwordScope } from '#backups/restore/password-scope.ts';
 import { type DestinationConflict, restoreDestination } from '#backups/restore/restore-destination.ts';
 import { isUndoBackup } from '#backups/restore/undo-backup.ts';
 import { writerIdOf } from '#backups/storage/writers.ts';
@@ -63,6 +64,7 @@ export interface StartableOrder extends ResolvedOrder {
   readonly strategy: JobBackupStrategySpec;
   /** For a restore: a conflict that only its pod can decide. */
   readonly conflict?: DestinationConflict | undefined;
+  readonly passwords?: PasswordScope;
 }
 
 /** An order of this driver, with its references resolved. */
@@ -185,7 +187,8 @@ function withParameters(start: StartableOrder, strategy: KubeObject, input: Driv
   const { conflict } = restoreDestination({ ...restore, parameters, isOtherTarget });
   if (conflict && conflict.path === undefined)
     return planFailure(order, conflict.message, { facts, restoreOutcome: 'unchanged' });
-  return { ...start, parameters, conflict };
+  const passwords = passwordScope(sources, start.application, restore.overrides);
+  return { ...start, parameters, conflict, passwords };
 }
 
 /** The newest Backup of a BackupJob's Plan. */
@@ -253,7 +256,7 @@ function isManualBackup({ kindInfo, object }: Order): boolean {
 
 export function planStart(start: StartableOrder, input: OrderInput): OrderPlan {
   const { live, render, referents } = input;
-  const { order, application, facts, strategyRef, strategy, backup, conflict } = start;
+  const { order, application, facts, strategyRef, strategy, backup, conflict, passwords } = start;
   const found = live.object(applicationReference(start));
   switch (found.state) {
     case 'failed':
@@ -273,7 +276,15 @@ export function planStart(start: StartableOrder, input: OrderInput): OrderPlan {
   const target = targetSourceOf(start, found.object, live);
   const { parameters } = target;
   const origin = backupOrigin(order, input);
-  const context = templateContext(order, { ...target, overrides, conflict, backup, previous, origin });
+  const context = templateContext(order, {
+    ...target,
+    overrides,
+    conflict,
+    passwords,
+    backup,
+    previous,
+    origin,
+  });
   const claimFloor = start.restore
     ? floorForDownload(start.restore.backup)
     : floorForBackup(target, previous, referents);

@@ -1,8 +1,10 @@
 import { DATA_BYTES_ANNOTATION } from '#backups/api/annotations.ts';
+import { withPlainLists } from '#backups/api/parameter-lists.ts';
 import { type Parameters, recordedParameters, withoutJobSettings } from '#backups/api/parameters.ts';
 import { type Application, applicationIn } from '#backups/api/reference.ts';
 import { resolveTarget, type TargetSource } from '#backups/database/target.ts';
 import type { Order } from '#backups/driver/order/order.ts';
+import type { PasswordScope } from '#backups/restore/password-scope.ts';
 import type { DestinationConflict } from '#backups/restore/restore-destination.ts';
 import { type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
 import { shippedFormat } from '#backups/storage/formats.ts';
@@ -46,6 +48,7 @@ export interface ContextSource extends TargetSource {
   /** The parameters that a RestoreJob sets. */
   readonly overrides?: Parameters | undefined;
   readonly conflict?: DestinationConflict | undefined;
+  readonly passwords?: PasswordScope | undefined;
   readonly backup: SourceBackup | undefined;
   /** For a backup: the newest Backup of its Plan, if that was read. */
   readonly previous?: KubeObject | undefined;
@@ -79,9 +82,11 @@ function recordText({ name, namespace, object }: Order, { origin, parameters }: 
   });
 }
 
-function restoreContext({ overrides = {}, conflict }: ContextSource): JsonObject {
+function restoreContext({ overrides = {}, conflict, passwords }: ContextSource): JsonObject {
   return {
     Parameters: overrides,
+    IsOwnApplication: passwords?.isOwnApplication ?? false,
+    HasOtherSecret: passwords?.hasOtherSecret ?? false,
     ...(conflict && { Conflict: { Message: conflict.message, Path: conflict.path ?? '' } }),
   };
 }
@@ -91,7 +96,7 @@ export function templateContext(order: Order, source: ContextSource): JsonObject
   const { application, parameters, backup, previous } = source;
   return {
     Application: isObject(application) ? application : {},
-    Parameters: withoutJobSettings(parameters),
+    Parameters: withPlainLists(withoutJobSettings(parameters)),
     Release: { Name: application.metadata.name, Namespace: order.namespace },
     Target: resolveTarget(source),
     Format: shippedFormat(parameters, backup ? 'restore' : 'dump') ?? null,
@@ -146,7 +151,7 @@ export function artifactContext(
   parameters: Parameters,
 ): JsonObject {
   return {
-    Parameters: withoutJobSettings(parameters),
+    Parameters: withPlainLists(withoutJobSettings(parameters)),
     Release: { Name: backup.application.name, Namespace: backup.namespace },
     Format: shippedFormat(parameters, 'test') ?? null,
     Mode: mode,
