@@ -7,6 +7,7 @@ import { PREFIX, startMongodb } from '#test/system/strategies/mongodb.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { jsonFacts, releasesSince, unpacked } from './interfaces.ts';
 import { completeRestore, type MongodbRecording, mongodbSetup } from './record-mongodb.ts';
+import { BALANCES } from './record-oplog.ts';
 import { openStoredBackups } from './stored-backups.ts';
 
 const PROGRAMS = ['helm', 'rclone', ...(existsSync(PREFIX) ? [] : ['MongoDB'])];
@@ -43,3 +44,18 @@ async function define(release: string): Promise<void> {
 
 for (const release of releasesSince('0.7.0'))
   describeWith(PROGRAMS, `the MongoDB Plan of ${release}`, () => define(release));
+
+for (const release of releasesSince('0.11.0'))
+  describeWith([...PROGRAMS, 'perl'], `the dump of a replica set by ${release}`, async () => {
+    const resources = await suiteResources();
+
+    test('passes a test, and its restore replays the oplog', async () => {
+      const server = await startMongodb(resources, '--replSet=rs0');
+      await server.initiate([{ _id: 0, host: server.host }]);
+      const setup = await mongodbSetup(server.port, await resources.directory());
+      const site = await openStoredBackups(unpacked(`${release}/oplog`), await resources.directory(), setup);
+      expect(await site.verify()).toMatchObject({ ok: true });
+      expect(await site.restoreNewest()).toMatchObject({ ok: true });
+      expect((await server.documents('shop', 'accounts')).map(({ balance }) => balance)).toEqual(BALANCES);
+    });
+  });

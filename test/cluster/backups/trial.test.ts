@@ -1,4 +1,4 @@
-/** The chart and the program of 0.10.0 make a trial with a Backup, which the current `install` resumes. */
+/** The chart of 0.10.0 and the released program make a trial with a Backup, which the current `install` resumes. */
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -6,7 +6,6 @@ import { expect } from 'vitest';
 import { VERSION } from '#app/session/version.ts';
 import { jsonFacts, missingFacts, NEWEST } from '#test/compatibility/interfaces.ts';
 import { unpackProgram } from '#test/compatibility/program.ts';
-import { calendarSchedule } from '#test/support/calendars.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { type Site, testOnSite } from './site.ts';
 
@@ -50,17 +49,7 @@ testOnSite(`what install of ${NEWEST} has made upgrades with its values, and rol
   const values = await site.values();
   const parts = await site.parts();
 
-  const job = calendarSchedule({ keys: { paused: 'true' } });
-  await site.kubectl('create -f -', job);
   const before = await site.state();
-  const stopped = await site.minutehand('install --yes --force-conflicts');
-  expect([stopped.code, stopped.output]).toEqual([
-    1,
-    expect.stringContaining('CronJob shop/report: unknown annotation minutehand.dev/paused'),
-  ]);
-  expect(await site.state()).toEqual(before);
-  await site.kubectl('delete cronjob report -n shop');
-
   const pinned = 'gcr.io/distroless/nodejs24-debian13:nonroot';
   const onOldNode = await site.minutehand(`install --yes --force-conflicts --set program.image=${pinned}`);
   expect(onOldNode.output).toContain(`program.image is ${pinned}, but the ticks need Node 26`);

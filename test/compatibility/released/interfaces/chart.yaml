@@ -78,6 +78,13 @@ ConfigMap minutehand/minutehand:
   - .config.telemetry.health = true
   - .config.telemetry.podLogs = true
   - .config.telemetry.tenantHistory = true
+  - .config.notifications.sinks[].name = given-chat
+  - .config.notifications.sinks[].name = given-pager
+  - .config.notifications.sinks[].selector = tier=given
+  - .config.notifications.sinks[].type = pagerduty
+  - .config.notifications.sinks[].type = slack
+  - .config.notifications.sinks[].urlEnv = CHAT
+  - .config.notifications.sinks[].urlEnv = PAGER
   - .config.notifications.sinks[].type = ntfy
 ConfigMap minutehand/minutehand-crds:
   - .kind = ConfigMap
@@ -243,6 +250,7 @@ CronJob minutehand/minutehand:
   - .spec.jobTemplate.spec.template.spec.containers[].env[].name = MINUTEHAND_PING_URL
   - .spec.jobTemplate.spec.template.spec.containers[].env[].valueFrom.secretKeyRef.name = given-heartbeat-secret
   - .spec.jobTemplate.spec.template.spec.volumes[].secret.secretName = given-sink-secret
+  - .spec.jobTemplate.spec.template.spec.volumes[].secret.secretName = given-sinks-secret
   - .spec.jobTemplate.spec.template.spec.containers[].env[].valueFrom.secretKeyRef.name = minutehand-heartbeat
 CronJob minutehand/minutehand-summary:
   - .kind = CronJob
@@ -268,6 +276,7 @@ CronJob minutehand/minutehand-summary:
   - .spec.jobTemplate.spec.template.spec.containers[].env[].name = MINUTEHAND_PING_URL
   - .spec.jobTemplate.spec.template.spec.containers[].env[].valueFrom.secretKeyRef.name = given-heartbeat-secret
   - .spec.jobTemplate.spec.template.spec.volumes[].secret.secretName = given-sink-secret
+  - .spec.jobTemplate.spec.template.spec.volumes[].secret.secretName = given-sinks-secret
   - .spec.jobTemplate.spec.template.spec.containers[].env[].valueFrom.secretKeyRef.name = minutehand-heartbeat
 BackupClass /given-class:
   - .kind = BackupClass
@@ -691,6 +700,7 @@ Pod minutehand/minutehand-notify-test:
   - .spec.containers[].env[].name = MINUTEHAND_PING_URL
   - .spec.containers[].env[].valueFrom.secretKeyRef.name = given-heartbeat-secret
   - .spec.volumes[].secret.secretName = given-sink-secret
+  - .spec.volumes[].secret.secretName = given-sinks-secret
   - .spec.containers[].env[].valueFrom.secretKeyRef.name = minutehand-heartbeat
 Pod minutehand/minutehand-hand-back-first:
   - .kind = Pod
@@ -714,6 +724,7 @@ Pod minutehand/minutehand-hand-back-first:
   - .spec.containers[].env[].name = MINUTEHAND_PING_URL
   - .spec.containers[].env[].valueFrom.secretKeyRef.name = given-heartbeat-secret
   - .spec.volumes[].secret.secretName = given-sink-secret
+  - .spec.volumes[].secret.secretName = given-sinks-secret
   - .spec.containers[].env[].valueFrom.secretKeyRef.name = minutehand-heartbeat
 Secret minutehand/minutehand-heartbeat:
   - .kind = Secret

@@ -19,6 +19,7 @@ reconcile:
   - --events=off
   - --events=on
   - --exclude
+  - --extra
   - --fail-on
   - --fail-on=failed
   - --fail-on=invalid
@@ -546,6 +547,7 @@ backfill:
   - --output=text
   - --output=yaml
   - --recursive
+  - --repeat
   - --state
   - --to
   - --user
@@ -966,6 +968,7 @@ restore:
   - --user
   - --verbose
   - --wait
+  - --without-undo
   - --writer
   - --yes
   - -A, --all-namespaces

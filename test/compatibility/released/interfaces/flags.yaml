@@ -44,6 +44,11 @@ reconcile -f in --exclude **/dump.yaml --now 2026-11-29T03:00:20Z -o json:
   - .changeSet.counts.creates = 1
   - .changeSet.counts.statuses = 2
   - not .changeSet.counts.creates = 2
+reconcile -f in --extra --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - .changeSet.counts.creates = 0
+  - .changeSet.counts.deletes = 0
+  - not .changeSet.counts.creates = 2
 reconcile -f invalid.yaml --fail-on invalid --now 2026-11-29T03:00:20Z -o json:
   - exit 3
 reconcile -f in --filename in/more --now 2026-11-29T03:00:20Z -o json:
@@ -331,9 +336,9 @@ diff --base base -f invalid.yaml --fail-on invalid --acknowledge invalid --now 2
   - not .tripped[].schedules[].group = batch
 diff -f in --base cluster --kubeconfig kubeconfig -n shop --all-namespaces --now 2026-11-29T03:00:20Z -o json:
   - exit 0
+  - .relevant = false
   - .totals.unchanged = 4
-  - .peaks[].after.starts = 3
-  - not .totals.unchanged = 1
+  - not .relevant = true
 diff -f in --base cluster --kubeconfig kubeconfig --as ada --now 2026-11-29T03:00:20Z -o json:
   - exit 0
   - requests /main as ada
@@ -1403,6 +1408,7 @@ backfill cj/dump --from 2026-11-29T00:00:00Z -f in --grace 5s --now 2026-11-29T0
   - not .changeSet.graceSeconds = 90
 backfill cj/dump --from 2026-11-29T00:00:00Z --kubeconfig kubeconfig --now 2026-11-29T03:00:20Z -o json:
   - exit 1
+  - requests a Lease
   - requests /main as itself
 backfill cj/dump --from 2026-11-29T00:00:00Z --kustomize repo/a --now 2026-11-29T03:00:20Z -o json:
   - exit 0
@@ -1438,6 +1444,11 @@ backfill cj/dump --from 2026-11-29T00:00:00Z -f in --output yaml --now 2026-11-2
   - not prints JSON
 backfill cj/dump --from 2026-11-29T00:00:00Z -f in --recursive --now 2026-11-29T03:00:20Z -o json:
   - exit 0
+backfill cj/dump --from 2026-11-29T00:00:00Z -f succeeded.yaml --repeat --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - .settled = 0
+  - .changeSet.counts.creates = 4
+  - not .settled = 1
 backfill cj/dump --from 2026-11-29T00:00:00Z -f in --state state --now 2026-11-29T03:00:20Z -o json:
   - exit 0
   - not creates .minutehand
@@ -1701,6 +1712,8 @@ adopt etcddefragpolicy/nightly --kubeconfig kubeconfig --verbose -o json:
   - exit 0
 capture --kubeconfig kubeconfig -n shop --all-namespaces --now 2026-11-29T03:00:20Z -o json:
   - exit 0
+  - .lists[].objects[].object.kind = Backup
+  - .lists[].objects[].object.kind = EtcdDefrag
   - not .config.namespaces[] = shop
 capture --kubeconfig kubeconfig --as ada --now 2026-11-29T03:00:20Z -o json:
   - exit 0
@@ -1756,6 +1769,8 @@ capture -f in --max-deletes 0 --now 2026-11-29T03:00:20Z -o json:
 capture -f in --namespace vault-a --now 2026-11-29T03:00:20Z -o json:
   - exit 0
   - .config.namespaces[] = vault-a
+  - .lists[].scope.namespaces[] = vault-a
+  - not .lists[].objects[].provisional = true
 capture -f in --no-color --now 2026-11-29T03:00:20Z -o json:
   - exit 0
 capture -f in --now 2026-11-30T07:00:20Z -o json:
@@ -1793,12 +1808,12 @@ version --output json:
 version --output text:
   - exit 0
   - not prints JSON
-  - not .node = 24.24.0
+  - not .node = 26.15.1
   - not .timeZoneData = 2026e
 version --output yaml:
   - exit 0
   - not prints JSON
-  - not .node = 24.24.0
+  - not .node = 26.15.1
   - not .timeZoneData = 2026e
 status --kubeconfig kubeconfig -n shop --all-namespaces --now 2026-11-29T03:00:20Z -o json:
   - exit 0
@@ -2267,8 +2282,6 @@ restore plan/orders --yes --without-undo --now 2026-12-26T21:00:00Z --kubeconfig
   - not requests /main as itself
 restore plan/orders --yes --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --dry-run=client --backup-first -o json:
   - exit 0
-  - .restores[].undo.plan = orders
-  - .restores[].undo.state = planned
 restore plan/sessions --yes --now 2026-12-26T21:00:00Z -f in --before 2026-12-26T18:00:00Z -o json:
   - exit 0
   - .restores[].backup.sizeBytes = 217
@@ -2356,6 +2369,12 @@ restore plan/orders --yes --now 2026-12-26T21:00:00Z -f in --verbose -o json:
   - exit 0
 restore backup/orders-29971920 --name undo --yes --without-undo --kubeconfig kubeconfig --wait 1s -o json:
   - exit 3
+  - not .restores[].backup.ageSeconds = -2393982
+  - not .restores[].backup.takenAt = 2026-12-26T20:00:02Z
+restore plan/orders --yes --now 2026-12-26T21:00:00Z --kubeconfig kubeconfig --dry-run=client --without-undo -o json:
+  - exit 0
+  - not .restores[].undo.plan = orders
+  - not .restores[].undo.state = planned
 restore plan/orders --yes --now 2026-12-26T21:00:00Z -f in --writer none -o json:
   - exit 0
 restore plan/orders --yes --now 2026-12-26T21:00:00Z -f in --writer 0123abcd -o json:

@@ -352,6 +352,7 @@ config schema:
   - = off
   - = on
   - = operator
+  - = pagerduty
   - = policy
   - = report
   - = repository
@@ -719,11 +720,14 @@ notification schema:
   - kind
   - logTail
   - logs
+  - logsWarning
   - message
   - missed
   - name
   - namespace
+  - note
   - reason
+  - rerun
   - shard
   - since
   - status
@@ -773,6 +777,7 @@ status schema:
   - logs
   - manual
   - message
+  - mute
   - name
   - namespace
   - next
@@ -791,6 +796,7 @@ status schema:
   - startedAt
   - state
   - successRate
+  - until
   - usualDurationSeconds
   - verification
   - warnings
@@ -802,6 +808,7 @@ package:
 action inputs:
   - .path.default = .
   - ".base.default = "
+  - .fail-on.default = recommended
   - .fetch.default = true
   - ".renderer.default = "
   - .statuses.default = none
@@ -833,6 +840,7 @@ chart defaults:
   - ".image.tag = "
   - ".image.digest = "
   - .image.pullPolicy = IfNotPresent
+  - .program.image = gcr.io/distroless/nodejs26-debian13:nonroot
   - .program.exported = false
   - .config.etcdDefragPolicy = manage
   - .config.snapshotSchedule = manage
@@ -846,6 +854,8 @@ chart defaults:
   - .health.enabled = false
   - .health.podLogs = false
   - .tenants.enabled = false
+  - ".notifications.cluster = "
+  - .notifications.defaultSink = true
   - .notifications.type = slack
   - ".notifications.alertAfter = "
   - ".notifications.summary = "
@@ -945,6 +955,7 @@ chart defaults:
   - .monitoring.kubeStateMetrics.namespace = monitoring
   - .monitoring.kubeStateMetrics.serviceAccount = kube-state-metrics
 chart schema:
+  - "= "
   - = Always
   - = IfNotPresent
   - = Never
@@ -982,6 +993,7 @@ chart schema:
   - = off
   - = on
   - = operator
+  - = pagerduty
   - = policy
   - = postgres
   - = redis
@@ -1046,6 +1058,7 @@ chart schema:
   - dashboard
   - database
   - deadlines
+  - defaultSink
   - defaultVersion
   - defaults
   - dialect
@@ -1251,6 +1264,7 @@ codes:
   - NameTooLong
   - InvalidTimestamp
   - DeadlineBelowGrace
+  - SuccessGapUnusable
   - DeadlineTooShort
   - ShortTimeToLive
   - UnknownManager
@@ -1368,6 +1382,7 @@ annotations:
   - minutehand.dev/earlier-backups
   - minutehand.dev/except
   - minutehand.dev/failed-history-limit
+  - minutehand.dev/floors
   - minutehand.dev/full-name
   - minutehand.dev/gaps
   - minutehand.dev/history
@@ -1383,9 +1398,11 @@ annotations:
   - minutehand.dev/manual-delete
   - minutehand.dev/max-backup-gap
   - minutehand.dev/max-duration
+  - minutehand.dev/max-success-gap
   - minutehand.dev/moving
   - minutehand.dev/mute
   - minutehand.dev/next-slot
+  - minutehand.dev/note
   - minutehand.dev/notes
   - minutehand.dev/notifications
   - minutehand.dev/origin
@@ -1447,6 +1464,7 @@ known keys:
   - earlier-backups
   - except
   - failed-history-limit
+  - floors
   - full-name
   - gaps
   - history
@@ -1462,9 +1480,11 @@ known keys:
   - manual-delete
   - max-backup-gap
   - max-duration
+  - max-success-gap
   - moving
   - mute
   - next-slot
+  - note
   - notes
   - notifications
   - origin
