@@ -126,3 +126,12 @@ export function addressOf(source: AddressSource): Address {
   const named = services.find(({ metadata }) => metadata.name === parameters['service']);
   return { service: application.metadata.name, port: named && routeOf(named, application, protocol)?.port };
 }
+
+/** The Services and pods that are known to lead to the application's own server. */
+export function ownHostsOf({ application, protocol, services }: AddressSource): readonly string[] {
+  const operated = operatedServer(application);
+  if (operated) return [operated.service, ...(operated.otherServices ?? [])];
+  if (textMember(application.spec, 'externalName')) return [application.metadata.name];
+  const routed = services.flatMap((one) => routeOf(one, application, protocol)?.name ?? []);
+  return routed.length > 0 ? [...routed, ...podHosts(application)] : [];
+}

@@ -47,7 +47,7 @@ describe.each(READ_MODES)('in the read mode %s', (reading) => {
   }
 
   describe.each([true, false])('importing objects into a new cluster (with status: %s)', (withStatus) => {
-    test('keeps all results, starts nothing, and allows a new restore', async () => {
+    test('keeps all results, starts nothing, and restores a copy only by its uid', async () => {
       const site = await (await restoredOnce()).days(1, 'backup');
       const { status } = site.first('Backup');
       site.migrate(withStatus);
@@ -58,6 +58,12 @@ describe.each(READ_MODES)('in the read mode %s', (reading) => {
       ]);
       expect([site.all('Job'), site.first('Backup').status]).toEqual([[], status]);
       site.restore('fresh');
+      await site.settle();
+      expect(site.restored).toEqual(['undo-restore']);
+      site.annotate(
+        site.all('RestoreJob').find((one) => nameOf(one) === 'fresh'),
+        { 'confirm-restore': site.first('Backup').metadata.uid },
+      );
       await site.settle();
       expect(site.restored).toEqual(['undo-restore', 'fresh-restore']);
     });

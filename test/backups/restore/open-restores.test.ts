@@ -1,32 +1,35 @@
 import { expect, test } from 'vitest';
-import { isHeldRepeat, predatesImport, restoreBlocker } from '#backups/restore/open-restores.ts';
+import { isHeldRepeat, mayBeLeftOver, restoreBlocker } from '#backups/restore/open-restores.ts';
 import { backup, GROUP, inputOf, restoreJob } from '#test/backups/driver/support/given.ts';
 import { TERMINATING } from '#test/backups/support/series.ts';
 
 const time = (clock) => `2026-11-29T${clock}Z`;
 const OWN = { 'minutehand.dev/owner-uid': 'uid-order' };
 const IMPORTED = { ...OWN, 'minutehand.dev/imported': time('03:00:00') };
-const APPLIED = { ...OWN, 'kubectl.kubernetes.io/last-applied-configuration': '{}' };
+const applied = (uid) => ({
+  ...OWN,
+  'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify({ metadata: { uid } }),
+});
 
 function dated(annotations, taken, created) {
   return backup(undefined, {
-    metadata: { annotations, creationTimestamp: time(created) },
+    metadata: { uid: 'uid-backup', annotations, creationTimestamp: time(created) },
     spec: { takenAt: time(taken) },
   });
 }
 
 test.each([
-  ['an imported', '02:59:00', '02:59:59', false, IMPORTED],
-  ['an imported', '02:59:00', '03:00:00', true, IMPORTED],
-  ['an own', '01:00:00', '03:00:00', false, OWN],
-  ['an own', '02:55:00', '03:00:01', false, OWN],
-  ['an own', '02:54:59', '03:00:01', true, OWN],
-  ['an applied', '02:55:00', '03:00:01', true, APPLIED],
-  ['an unmarked', '02:55:00', '03:00:01', true, {}],
+  ['an imported', '02:58:00', '02:59:00', true, IMPORTED],
+  ['an imported and owned', '02:58:00', '02:59:00', true, { 'minutehand.dev/recovered': time('02:59:00') }],
+  ['an own', '02:59:00', '03:00:30', false, OWN],
+  ['an own', '01:00:00', '02:00:00', false, OWN],
+  ['a copied', '01:00:00', '02:00:01', true, OWN],
+  ['an edited', '02:58:00', '02:59:00', false, applied(undefined)],
+  ['a copied', '02:58:00', '02:59:00', true, applied('old')],
 ])(
-  'a RestoreJob from 03:00 predates %s Backup that was taken at %s and created at %s: %s',
+  'for %s Backup that was taken at %s and created at %s, a RestoreJob from 03:00 may be left over: %s',
   (_title, taken, created, expected, annotations) => {
-    expect(predatesImport(restoreJob(), dated(annotations, taken, created))).toBe(expected);
+    expect(mayBeLeftOver(restoreJob(), dated(annotations, taken, created))).toBe(expected);
   },
 );
 
@@ -38,11 +41,12 @@ test.each([
   ['is new', true, restoreJob()],
   ['is pending', true, restoreJob({ phase: 'Pending' })],
   ['is running', false, restoreJob({ phase: 'Running' })],
-  ['is manual', false, annotated('manual', 'true')],
+  ['is manual', true, annotated('manual', 'true')],
   ['is confirmed with its uid', false, annotated('confirm-restore', 'uid-restore')],
+  ["names the Backup's uid", false, annotated('confirm-restore', 'uid-backup')],
   ['is confirmed with another uid', true, annotated('confirm-restore', 'uid-earlier')],
   ['may have run', false, waiting('RestoreInDoubt')],
-])('a RestoreJob that predates an import and %s is held as a repeat: %s', (_title, expected, restore) => {
+])('a RestoreJob for an import that %s is held as a repeat: %s', (_title, expected, restore) => {
   expect(isHeldRepeat(restore, dated(IMPORTED, '01:00:00', '03:00:10'))).toBe(expected);
 });
 
@@ -72,7 +76,7 @@ test.each([
   ['a restore into another group', 'free', [runningInto('Redis', 'sessions', 'example.org'), backup()]],
   ['a failed restore', 'free', [restoreJob({ phase: 'Failed' }), backup()]],
   ['a finished restore', 'free', [restoreJob({ phase: 'Succeeded' }), backup()]],
-  ['a restore that awaits confirmation', 'free', [waiting('RestorePredatesBackup'), backup()]],
+  ['a restore that awaits confirmation', 'free', [waiting('RestoreAlreadyRequested'), backup()]],
   ['a restore that predates an import', 'free', [restoreJob(), dated(IMPORTED, '01:00:00', '03:00:10')]],
   ['a restore into another application', 'free', [runningInto('Redis', 'carts'), backup()]],
   ['a restore that awaits its Backup', 'free', [restoreJob()]],

@@ -112,7 +112,11 @@ command/restore.sh: |
     local script="$1" status=0 kind text
     prepare_command restore "$script"
     read_capacity
-    if [ -n "${DATA_DIRECTORY:-}" ]; then resolve_file; fi
+    if [ -n "${DATA_DIRECTORY:-}" ]; then
+      resolve_file
+    elif [ -n "${DB_HOST:-}" ]; then
+      require_target_server "$DB_HOST" "${DB_PORT:-}"
+    fi
     if [ -z "$script" ]; then begin_own_command; fi
     await_command "$script" || status=$?
     cat errors >&2
@@ -2958,6 +2962,13 @@ postgres/destination.sh: |
     fi
   }
 
+  require_meant_server() {
+    local address
+    address=$(sql "$home_db" <<<"SELECT :'HOST', :'PORT'")
+    require_target_server "${PGHOSTADDR:-${address%|*}}" "${address##*|}"
+    require_other_identity sql "$home_db" <<<'SELECT system_identifier FROM pg_control_system()'
+  }
+
   enter_database() { # INDEX
     local index=$1 name
     if [ -n "$current" ]; then
@@ -3585,7 +3596,7 @@ postgres/login.sh: |
 
   use_ca() {
     local ca
-    ca=${DB_CA_FILE-$(ca_file)}
+    ca=${DB_CA_FILE-$(ca_file "${PGHOST:-}")}
     if [[ -z $ca || -n ${PGSSLROOTCERT:-} ]]; then return 0; fi
     export PGSSLMODE=${PGSSLMODE:-verify-ca}
     if [[ $PGSSLMODE = verify-* ]]; then export PGSSLROOTCERT=$ca; fi
@@ -4270,6 +4281,7 @@ postgres/restore.sh: |
   check_database() {
     read_dump
     open_target "$(configured_mode)"
+    if [ "$current" = 0 ] && is_in_doubt; then require_meant_server; fi
     if [ "$current" = 0 ]; then lock_target; else require_unlocked; fi
     check_restore
     drop_abandoned_scratches
@@ -6758,6 +6770,7 @@ redis/restore.sh: |
     set_up restore
     find_server
     [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's Secret."
+    require_target_server "$REDIS_HOST" "${REDIS_PORT:-}"
     report_destination "all databases on $REDIS_HOST:${REDIS_PORT:-6379}"
   }
 
@@ -7376,6 +7389,7 @@ redis/tls.sh: |
       ${client_key:+-cert "${ca%/*}/tls.crt" -key "$client_key"}
   }
 shared/accounts.sh: |
+  . "${0%/*}/../shared/hosts.sh"
   export PASSWORDS="${PASSWORDS:-$PWD/passwords}"
 
   keep_passwords() ( # IDENTITY
@@ -7383,17 +7397,9 @@ shared/accounts.sh: |
     IDENTITY=$1 awk 'NF && ENVIRON["IDENTITY"] != "" { print ENVIRON["IDENTITY"], $0 }' >>"$PASSWORDS"
   )
 
-  is_own_address() { # HOST
-    local name
-    for name in "${SERVICE:-}" ${PODS:-}; do
-      case $1 in "$name" | "$name.$NAMESPACE" | "$name.$NAMESPACE.svc" | "$name.$NAMESPACE.svc."*) return 0 ;; esac
-    done
-    return 1
-  }
-
   usable_passwords() { # IDENTITY HOST of the target
     if [ -z "$1" ] || [ ! -f "$PASSWORDS" ]; then return 0; fi
-    if [ -n "${HAS_OTHER_SECRET:-}" ] && ! is_own_address "$2"; then return 0; fi
+    if [ -n "${HAS_OTHER_SECRET:-}" ] && ! is_named_among "$2" "${SERVICE:-} ${PODS:-}"; then return 0; fi
     IDENTITY=$1 awk '$1 "" != ENVIRON["IDENTITY"] "" { print substr($0, length($1) + 2) }' "$PASSWORDS"
   }
 
@@ -7432,6 +7438,7 @@ shared/capacity.sh: |
     export declared_capacity="${DECLARED_CAPACITY:-}" declared_log_capacity="${DECLARED_LOG_CAPACITY:-}"
   }
 shared/connection.sh: |
+  . "${0%/*}/../shared/hosts.sh"
   . "${0%/*}/../shared/refusals.sh"
 
   ANNOTATION=minutehand.dev/parameter
@@ -7467,10 +7474,16 @@ shared/connection.sh: |
     exit 1
   )
 
-  ca_file() {
-    local directory="${SECRET_DIRECTORY:-}"
+  ca_file() { # [HOST]
+    local directory="${SECRET_DIRECTORY:-}" host="${1:-${DB_HOST:-}}"
     if has_own_secret; then directory=${BACKUP_DIRECTORY:-/nonexistent}; fi
-    if [ -s "$directory/ca.crt" ]; then echo "$directory/ca.crt"; fi
+    if [ -s "$directory/ca.crt" ]; then
+      echo "$directory/ca.crt"
+    elif [ -s "${CA_DIRECTORY:-/nonexistent}/ca.crt" ]; then
+      if is_named_among "$host" "$TARGET_HOSTS" || [ "$host" = "$(cat "$WORKLOAD_DIRECTORY/host" 2>/dev/null)" ]; then
+        echo "$CA_DIRECTORY/ca.crt"
+      fi
+    fi
   }
 
   login_advice() {
@@ -7552,6 +7565,10 @@ shared/connection.sh: |
   find_login() {
     local default_secret="$SECRET" default_directory="$SECRET_DIRECTORY"
     check_parameters
+    if [ -n "${REQUESTED_SERVICE:-}" ]; then
+      unset DB_HOST PGHOST PGHOSTADDR REDIS_HOST
+      : "${DB_PORT:=${PLAN_PORT:-${SERVICE_PORT:-}}}"
+    fi
     : "${DB_HOST:=${PLAN_SERVICE:+$PLAN_SERVICE.$NAMESPACE.svc}}" "${DB_PORT:=${PLAN_PORT:-}}"
     read_address
     choose_login || explain_missing_login
@@ -7560,10 +7577,7 @@ shared/connection.sh: |
     [ -n "$DB_HOST" ] || use_default_address
   }
 
-  has_several_servers() {
-    [ -n "${PODS:-}" ] || return 1
-    case $DB_HOST in "$SERVICE" | "$SERVICE.$NAMESPACE" | "$SERVICE.$NAMESPACE.svc"*) ;; *) return 1 ;; esac
-  }
+  has_several_servers() { [ -n "${PODS:-}" ] && is_named_among "$DB_HOST" "$SERVICE"; }
 
   probe_pods() { # PROBE
     local probe="$1" pod output
@@ -7683,6 +7697,25 @@ shared/fail.sh: |
   publish_failure() { # TEXT
     printf "%.${failure_length}s%s\n" "$1" "$failure_ending" | tee "$log" >&2
   }
+shared/hosts.sh: |
+  
+  is_same_host() { # HOST HOST
+    local word others
+    [ -n "$1" ] && [ -n "$2" ] || return 1
+    others=" $2 $(getent hosts "$2" 2>/dev/null | tr '\t\n' '  ' || true) "
+    for word in $1 $(getent hosts "$1" 2>/dev/null || true); do
+      case $others in *" $word "*) return 0 ;; esac
+    done
+    return 1
+  }
+
+  is_named_among() { # HOST NAMES
+    local name
+    for name in $2; do
+      case $1 in "$name" | "$name.$NAMESPACE" | "$name.$NAMESPACE.svc" | "$name.$NAMESPACE.svc."*) return 0 ;; esac
+    done
+    return 1
+  }
 shared/memory.sh: |
   
   pod_memory() {
@@ -7710,6 +7743,60 @@ shared/one-server.sh: |
     echo 'ERROR: The address no longer leads to the server that this run started on, as after a restart or failover.' \
       "Use a Service that selects only the primary" >&2
     return $NOT_REACHED
+  }
+shared/other-application.sh: |
+  
+  is_in_doubt() { [ -n "${ORIGINAL:-}" ] && [ -z "${REQUESTED_SERVICE:-}" ]; }
+
+  is_original_service() { # HOST PORT
+    is_same_host "$1" "$ORIGINAL_HOST" || return 1
+    case " ${ORIGINAL_PORTS:-$2} " in *" $2 "*) ;; *) [ -z "$2" ] ;; esac
+  }
+
+  is_original_secret() { # HOST PORT
+    local port
+    is_same_host "$1" "$(SECRET_DIRECTORY=$ORIGINAL_DIRECTORY first_value host,PGHOST,=)" || return 1
+    port=$(SECRET_DIRECTORY=$ORIGINAL_DIRECTORY first_value port,PGPORT,=)
+    [ "${port:-$2}" = "${2:-$port}" ]
+  }
+
+  is_target_server() { # HOST PORT
+    local name
+    if is_named_among "$1" "$TARGET_HOSTS"; then return 0; fi
+    [ "${2:-${SERVICE_PORT:-}}" = "${SERVICE_PORT:-$2}" ] || return 1
+    for name in $TARGET_HOSTS; do
+      if is_same_host "$1" "$name.$NAMESPACE.svc"; then return 0; fi
+    done
+    return 1
+  }
+
+  reject_server() { # PROBLEM
+    local service="${PLAN_SERVICE:-$SERVICE}"
+    fail_restore "$1. Correct the target's Secret or Service." \
+      "If the Service $service leads to the server that you mean, pass --parameter service=$service."
+  }
+
+  may_reach_original() {
+    is_in_doubt && [ -z "$has_own_server" ] && { [ -n "$IS_HOSTED" ] || [ -z "${new_name:-}" ]; }
+  }
+
+  require_target_server() { # HOST PORT
+    local host="$1" port="$2"
+    export has_own_server=''
+    is_in_doubt || return 0
+    if [ -z "$IS_HOSTED" ] && is_target_server "$host" "$port"; then
+      has_own_server=true
+    elif may_reach_original && { is_original_service "$host" "$port" || is_original_secret "$host" "$port"; }; then
+      reject_server "The restore would overwrite the original, $ORIGINAL, because the target leads to $host"
+    elif [ -n "$TARGET_HOSTS" ] && ! is_named_among "$host" "$SERVICE $PLAN_SERVICE"; then
+      is_target_server "$host" "$port" || reject_server "The target's Secret leads to $host, which is not the target's server"
+    fi
+  }
+
+  require_other_identity() { # COMMAND..., which prints the identity of the target's data directory
+    if may_reach_original && [ -n "$ORIGINAL_IDENTITY" ] && [ "$("$@" 2>/dev/null)" = "$ORIGINAL_IDENTITY" ]; then
+      reject_server "The target's server is that of the original, $ORIGINAL, or a clone of it"
+    fi
   }
 shared/refusals.sh: |
   
@@ -7816,6 +7903,7 @@ shared/restore-frame.sh: |
   . "${0%/*}/../shared/restore-report.sh"
   . "${0%/*}/../shared/restore-cancel.sh"
   . "${0%/*}/../shared/restore-destination.sh"
+  . "${0%/*}/../shared/other-application.sh"
 
   trap 'exit 143' TERM INT QUIT
 

@@ -74,7 +74,11 @@ restore_with_command() {
   local script="$1" status=0 kind text
   prepare_command restore "$script"
   read_capacity
-  if [ -n "${DATA_DIRECTORY:-}" ]; then resolve_file; fi
+  if [ -n "${DATA_DIRECTORY:-}" ]; then
+    resolve_file
+  elif [ -n "${DB_HOST:-}" ]; then
+    require_target_server "$DB_HOST" "${DB_PORT:-}"
+  fi
   if [ -z "$script" ]; then begin_own_command; fi
   await_command "$script" || status=$?
   cat errors >&2

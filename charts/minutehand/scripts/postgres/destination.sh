@@ -45,6 +45,14 @@ describe_destinations() {
   fi
 }
 
+# The client knows the address even if it is in a connection string.
+require_meant_server() {
+  local address
+  address=$(sql "$home_db" <<<"SELECT :'HOST', :'PORT'")
+  require_target_server "${PGHOSTADDR:-${address%|*}}" "${address##*|}"
+  require_other_identity sql "$home_db" <<<'SELECT system_identifier FROM pg_control_system()'
+}
+
 # Each database has its own directory, $tmp and variables. SIGTERM can end this function at any line.
 enter_database() { # INDEX
   local index=$1 name

@@ -30,7 +30,7 @@ use_login() {
 # Makes libpq verify the server's certificate if there is a CA. Without one, libpq uses TLS if the server offers it.
 use_ca() {
   local ca
-  ca=${DB_CA_FILE-$(ca_file)}
+  ca=${DB_CA_FILE-$(ca_file "${PGHOST:-}")}
   if [[ -z $ca || -n ${PGSSLROOTCERT:-} ]]; then return 0; fi
   # Certificates often lack the name NAME.NAMESPACE.svc, so the host name is checked only on request.
   export PGSSLMODE=${PGSSLMODE:-verify-ca}

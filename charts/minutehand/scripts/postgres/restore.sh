@@ -44,6 +44,7 @@ check_destination() {
 check_database() {
   read_dump
   open_target "$(configured_mode)"
+  if [ "$current" = 0 ] && is_in_doubt; then require_meant_server; fi
   # A session for each lock could use up the server's connections. The other databases are locked while they load.
   if [ "$current" = 0 ]; then lock_target; else require_unlocked; fi
   check_restore

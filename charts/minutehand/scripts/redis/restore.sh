@@ -23,6 +23,7 @@ resolve_destination() {
   set_up restore
   find_server
   [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's Secret."
+  require_target_server "$REDIS_HOST" "${REDIS_PORT:-}"
   report_destination "all databases on $REDIS_HOST:${REDIS_PORT:-6379}"
 }
 

@@ -6,6 +6,7 @@
 # Reads: PASSWORDS, HAS_OTHER_SECRET (not empty if the RestoreJob names another Secret than the Plan), and SERVICE and
 #   PODS as in connection.sh
 # Leaves: lines in PASSWORDS
+. "${0%/*}/../shared/hosts.sh"
 export PASSWORDS="${PASSWORDS:-$PWD/passwords}"
 
 # Adds the lines of its input, whose form is the engine's choice. IDENTITY is one word that identifies the server's data
@@ -15,19 +16,11 @@ keep_passwords() ( # IDENTITY
   IDENTITY=$1 awk 'NF && ENVIRON["IDENTITY"] != "" { print ENVIRON["IDENTITY"], $0 }' >>"$PASSWORDS"
 )
 
-is_own_address() { # HOST
-  local name
-  for name in "${SERVICE:-}" ${PODS:-}; do
-    case $1 in "$name" | "$name.$NAMESPACE" | "$name.$NAMESPACE.svc" | "$name.$NAMESPACE.svc."*) return 0 ;; esac
-  done
-  return 1
-}
-
 # Prints the kept lines, or nothing if this restore must not use them. If the server that the Backup came from lacks an
 # account, someone has dropped it on purpose.
 usable_passwords() { # IDENTITY HOST of the target
   if [ -z "$1" ] || [ ! -f "$PASSWORDS" ]; then return 0; fi
-  if [ -n "${HAS_OTHER_SECRET:-}" ] && ! is_own_address "$2"; then return 0; fi
+  if [ -n "${HAS_OTHER_SECRET:-}" ] && ! is_named_among "$2" "${SERVICE:-} ${PODS:-}"; then return 0; fi
   IDENTITY=$1 awk '$1 "" != ENVIRON["IDENTITY"] "" { print substr($0, length($1) + 2) }' "$PASSWORDS"
 }
 

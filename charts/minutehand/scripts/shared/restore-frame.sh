@@ -10,6 +10,7 @@
 . "${0%/*}/../shared/restore-report.sh"
 . "${0%/*}/../shared/restore-cancel.sh"
 . "${0%/*}/../shared/restore-destination.sh"
+. "${0%/*}/../shared/other-application.sh"
 
 # The kernel drops a signal for which process 1 has no handler. A container gets its image's STOPSIGNAL in place of
 # SIGTERM, and that is SIGINT in PostgreSQL's image.

@@ -7,7 +7,7 @@ import {
 } from '#backups/api/parameters.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, TEMPLATE_FIELDS } from '#backups/api/resources.ts';
 import { floorForDownload } from '#backups/driver/job/claim-floor.ts';
-import { type JobBuildResult, renderJobSpec } from '#backups/driver/job/job.ts';
+import { type JobBuildResult, jobLabels, renderJobSpec } from '#backups/driver/job/job.ts';
 import { type JobBackupStrategySpec, readStrategy } from '#backups/driver/strategy.ts';
 import { type ArtifactMode, artifactContext, sourceOf } from '#backups/driver/templates/context.ts';
 import type { LabelledReference, Live, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
@@ -143,7 +143,7 @@ export function buildArtifactJob(
   { live, render, referents }: OrderInput,
 ): JobBuildResult {
   const field = TEMPLATE_FIELDS[task.mode];
-  const labels = { [MODE_LABEL]: task.mode };
+  const labels = jobLabels(task.mode);
   const { kind, name } = strategyRefOf(backup);
   const unread = strategyOrClassReadError(live);
   if (unread !== undefined) return { ok: false, problem: unread };

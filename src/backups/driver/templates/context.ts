@@ -4,6 +4,7 @@ import { type Parameters, recordedParameters, withoutJobSettings } from '#backup
 import { type Application, applicationIn } from '#backups/api/reference.ts';
 import { resolveTarget, type TargetSource } from '#backups/database/target.ts';
 import type { Order } from '#backups/driver/order/order.ts';
+import { originalApplication } from '#backups/restore/original-application.ts';
 import type { PasswordScope } from '#backups/restore/password-scope.ts';
 import type { DestinationConflict } from '#backups/restore/restore-destination.ts';
 import { type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
@@ -19,13 +20,16 @@ export interface SourceBackup {
   readonly namespace: string;
   /** The application that was backed up. It can differ from the restore target. */
   readonly application: Application;
+  /** Absent for a sample. */
+  readonly point?: RestorePoint;
   /** The template variable `Backup.Artifact`. */
   readonly artifact?: JsonObject;
 }
 
 export function sourceOf(backup: KubeObject): SourceBackup {
-  const { key, uri, checksum, sizeBytes } = restorePointOf(backup);
-  const source = { name: key.name, namespace: key.namespace, application: applicationIn(backup) };
+  const point = restorePointOf(backup);
+  const { key, uri, checksum, sizeBytes } = point;
+  const source = { name: key.name, namespace: key.namespace, application: applicationIn(backup), point };
   const DataBytes = Number(backup.metadata.annotations?.[DATA_BYTES_ANNOTATION]);
   const artifact = {
     Checksum: checksum ?? '',
@@ -82,9 +86,12 @@ function recordText({ name, namespace, object }: Order, { origin, parameters }: 
   });
 }
 
-function restoreContext({ overrides = {}, conflict, passwords }: ContextSource): JsonObject {
+function restoreContext(source: ContextSource): JsonObject {
+  const { overrides = {}, conflict, passwords, backup } = source;
+  const original = backup?.point && originalApplication(backup.point, source);
   return {
     Parameters: overrides,
+    ...(original && { Original: original }),
     IsOwnApplication: passwords?.isOwnApplication ?? false,
     HasOtherSecret: passwords?.hasOtherSecret ?? false,
     ...(conflict && { Conflict: { Message: conflict.message, Path: conflict.path ?? '' } }),

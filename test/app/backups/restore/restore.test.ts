@@ -77,7 +77,14 @@ describe('restore backup/NAME on files', () => {
     expect(data).toEqual({
       apiVersion: 'backups.cozystack.io/v1alpha1',
       kind: 'RestoreJob',
-      metadata: { name: 'undo', namespace: 'tenant-shop', annotations: { 'minutehand.dev/manual': 'true' } },
+      metadata: {
+        name: 'undo',
+        namespace: 'tenant-shop',
+        annotations: {
+          'minutehand.dev/manual': 'true',
+          'minutehand.dev/confirm-restore': '7e9a1bc5-6b8d-4fae-9a4c-3d5e6f7a8b91',
+        },
+      },
       spec: {
         backupRef: { name: BACKUP_NAME },
         targetApplicationRef: { kind: 'Redis', name: 'sessions-staging' },

@@ -25,7 +25,11 @@ describe('the Job of a BackupJob', () => {
       metadata: {
         name: 'nightly-1-backup',
         namespace: 'shop',
-        labels: { [`${DRIVER_GROUP}/mode`]: 'backup', [`${DRIVER_GROUP}/backupjob`]: 'nightly-1' },
+        labels: {
+          [`${DRIVER_GROUP}/mode`]: 'backup',
+          [`${DRIVER_GROUP}/backupjob`]: 'nightly-1',
+          'velero.io/exclude-from-backup': 'true',
+        },
         annotations: {
           'minutehand.dev/owner-uid': 'uid-order',
           'minutehand.dev/pinned-strategy':
@@ -48,6 +52,7 @@ describe('the Job of a BackupJob', () => {
           metadata: {
             labels: {
               tier: 'backup',
+              'velero.io/exclude-from-backup': 'true',
               [`${DRIVER_GROUP}/mode`]: 'backup',
               [`${DRIVER_GROUP}/backupjob`]: 'nightly-1',
             },

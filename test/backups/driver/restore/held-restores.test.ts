@@ -36,7 +36,7 @@ test.each([
   expect(planOrder({ objects }).reason).toBe(reason);
 });
 
-test.each(['RestoreInDoubt', 'RestoreAlreadyRequested', 'RestorePredatesBackup'])(
+test.each(['RestoreInDoubt', 'RestoreAlreadyRequested'])(
   'a RestoreJob stays held as %s after the cause has gone',
   (reason) => {
     const held = restoreJob({ phase: 'Pending', conditions: [{ type: 'Ready', reason }] });

@@ -167,7 +167,11 @@ export class ChartSite extends StorageCluster {
       options: { parameters },
       ...(target && { targetApplicationRef: this.#addApplication(target) }),
     };
-    this.put(restoreJob({}, { metadata: { name, annotations: { 'minutehand.dev/manual': 'true' } }, spec }));
+    const annotations = {
+      'minutehand.dev/manual': 'true',
+      'minutehand.dev/confirm-restore': this.newest().object.metadata.uid,
+    };
+    this.put(restoreJob({}, { metadata: { name, annotations }, spec }));
     [this.#signal, this.last] = [signal, undefined];
     await this.work();
     this.#signal = undefined;

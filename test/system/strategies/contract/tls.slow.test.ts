@@ -15,7 +15,7 @@ import { startBalancer } from './balancer.ts';
 import { type Role, type Subject, succeeds } from './contract.ts';
 import { prepareShop } from './mysql-engine.ts';
 import { type Format, imagePath, MISSING_MYSQL, type Server, startServer } from './mysql-server.ts';
-import { Database } from './postgres.ts';
+import { Database, OWNER } from './postgres.ts';
 import { prepareServer } from './redis.ts';
 import { ChartSite } from './site.ts';
 
@@ -95,6 +95,22 @@ describeWith(['helm'], 'PostgreSQL over TLS', () => {
     ];
     const [secure, plain] = [useServer(17, { settings }), useServer(17)];
     describeTls((hasTls) => Database.on(hasTls ? secure : plain, ADMINISTRATOR), directory);
+
+    test("a CloudNativePG server must have a certificate from its Cluster's CA, whose key no pod gets", async () => {
+      const { setup } = await Database.on(secure, OWNER, 'CREATE TABLE item()');
+      const application = { ...setup.application, status: { certificates: { serverCASecret: 'db-ca' } } };
+      const secrets = { ...setup.secrets, 'db-ca': { 'ca.crt': OTHER_CA.cert, 'ca.key': OTHER_CA.key } };
+      const site = await ChartSite.open({ ...setup, application, secrets }, await directory());
+      expect(await site.take()).toMatchObject({ ok: false, message: expect.stringMatching(/TLS handshake/) });
+      secrets['db-ca']['ca.crt'] = CA.cert;
+      succeeds(await site.take());
+      expect(
+        site.last.job.spec.template.spec.volumes.find(({ secret }) => secret?.secretName === 'db-ca').secret,
+      ).toEqual({
+        secretName: 'db-ca',
+        items: [{ key: 'ca.crt', path: 'ca.crt' }],
+      });
+    });
 
     test.each([{ PGSSLMODE: 'require' }, { DB_CA_FILE: '' }])(
       '%j in the restore Secret wins over a CA that does not match',
