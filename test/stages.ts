@@ -70,6 +70,7 @@ const SCRIPT_PARTS = {
   mysql: files('{system/strategies/contract,compatibility}/{mariadb,mysql}*'),
   redis: files('system/strategies/**/redis*'),
   sqlite: files('system/strategies/**/sqlite*'),
+  files: files('system/strategies/**/files*'),
   mongodb: files('{system/strategies/contract,compatibility}/mongodb*'),
   storage: files('system/strategies/**/*', 'cluster/disaster/second-store'),
 };

@@ -20,7 +20,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [postgres, mysql, redis, sqlite, mongodb, storage, releases, endurance, cluster, others]
+        part: [postgres, mysql, redis, sqlite, files, mongodb, storage, releases, endurance, cluster, others]
     steps:
       - uses: actions/checkout@v6
         with:

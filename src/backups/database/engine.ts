@@ -1,6 +1,6 @@
 import { type Parameters, shippedFormat } from '#backups/storage/formats.ts';
 
-export type Engine = 'postgres' | 'redis' | 'mariadb' | 'mysql' | 'sqlite' | 'mongodb';
+export type Engine = 'postgres' | 'redis' | 'mariadb' | 'mysql' | 'sqlite' | 'mongodb' | 'files';
 
 const WORDS: readonly (readonly [Engine, RegExp])[] = [
   ['postgres', /postg|pgvecto|pgrouting|vchord|timescaledb|paradedb|spilo|citus/],
@@ -28,7 +28,7 @@ export function engineOf(
   step: 'dump' | 'restore' | 'test',
 ): ClassEngine {
   const shipped = shippedFormat(parameters, step) ?? /^(postgres|redis)-(s3|volume)$/.exec(strategyName)?.[1];
-  const stated = engineIn(shipped ?? parameters['format'] ?? '');
+  const stated = shipped === 'files' ? shipped : engineIn(shipped ?? parameters['format'] ?? '');
   const guessed = engineIn(`${strategyName} ${parameters['image']}`);
   // A user's own commands for MongoDB keep the address and the login that they had up to 0.6.0.
   const engine = stated ?? (guessed === 'mongodb' ? undefined : guessed);
@@ -38,9 +38,14 @@ export function engineOf(
 /** The engines that share their port, their variables and their administrator. */
 export type Protocol = 'postgres' | 'mysql' | 'redis' | 'mongodb' | 'other';
 
+/** Whether the pod reads a claim, and needs no server. */
+export function isOnClaim(engine: Engine | undefined): engine is 'sqlite' | 'files' {
+  return engine === 'sqlite' || engine === 'files';
+}
+
 export function protocolOf(engine: Engine | undefined): Protocol {
   if (engine === 'mariadb') return 'mysql';
-  return engine === undefined || engine === 'sqlite' ? 'other' : engine;
+  return engine === undefined || isOnClaim(engine) ? 'other' : engine;
 }
 
 export const STANDARD_PORTS: Readonly<Partial<Record<Protocol, number>>> = {

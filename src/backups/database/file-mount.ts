@@ -16,12 +16,16 @@ function segmentsOf(path: string): readonly string[] {
   return path.split('/').filter((one) => one !== '' && one !== '.');
 }
 
-/** A variable can stand for any name. */
-function mountOf(mount: Json, path: string): FileMount {
-  const file = segmentsOf(path);
+/** The names in a mount's path on its volume, up to a variable, which can stand for any name. */
+export function mountedDirectory(mount: Json): readonly string[] {
   const own = segmentsOf(textMember(mount, 'subPath') || (textMember(mount, 'subPathExpr') ?? ''));
   const known = own.findIndex((one) => one.includes('$'));
-  const start = known < 0 ? own : own.slice(0, known);
+  return known < 0 ? own : own.slice(0, known);
+}
+
+function mountOf(mount: Json, path: string): FileMount {
+  const file = segmentsOf(path);
+  const start = mountedDirectory(mount);
   if (start.some((one, index) => one !== file[index])) return 'elsewhere';
   if (start.length < file.length) return 'directory';
   // A reader writes no log.
@@ -29,20 +33,15 @@ function mountOf(mount: Json, path: string): FileMount {
 }
 
 /** An init container counts only as a sidecar, because another one has ended before the application starts. */
-function runningContainers(pod: Json | undefined): readonly Json[] {
+export function runningContainers(pod: Json | undefined): readonly Json[] {
   const sidecars = itemsAt(pod, 'initContainers').filter(
     (one) => memberAt(one, 'restartPolicy') === 'Always',
   );
   return [...itemsAt(pod, 'containers'), ...sidecars];
 }
 
-/** @param volumes the names under which the pod has the claim */
-function fileMountInPod(pod: Json | undefined, volumes: readonly string[], path: string): FileMount {
-  const byContainer = runningContainers(pod).map((container) =>
-    itemsAt(container, 'volumeMounts')
-      .filter((one) => volumes.includes(textMember(one, 'name') ?? ''))
-      .map((one) => mountOf(one, path)),
-  );
+function fileMountIn(containers: readonly ClaimMounts[], path: string): FileMount {
+  const byContainer = containers.map(({ mounts }) => mounts.map((one) => mountOf(one, path)));
   // A sidecar that sees the directory does not see another container's log either.
   if (byContainer.some((own) => own.includes('file') && !own.includes('directory'))) return 'file';
   const all = byContainer.flat();
@@ -60,9 +59,24 @@ function volumesOfClaim({ metadata, spec }: KubeObject, claim: string): readonly
   return [...named, ...templates];
 }
 
+export interface ClaimMounts {
+  readonly container: Json;
+  readonly mounts: readonly Json[];
+}
+
+/** Each container that runs with the application, and its mounts of a claim. */
+export function claimMountsOf(application: KubeObject, claim: string): readonly ClaimMounts[] {
+  const volumes = volumesOfClaim(application, claim);
+  return runningContainers(valueAt(application.spec, ['template', 'spec'])).map((container) => ({
+    container,
+    mounts: itemsAt(container, 'volumeMounts').filter((one) =>
+      volumes.includes(textMember(one, 'name') ?? ''),
+    ),
+  }));
+}
+
 /** Undefined if the parameters name no file, or if the application has no pod template. */
 export function fileMountOf(application: KubeObject, { dataClaim, path }: Parameters): FileMount | undefined {
-  const pod = valueAt(application.spec, ['template', 'spec']);
-  if (!dataClaim || !path || runningContainers(pod).length === 0) return undefined;
-  return fileMountInPod(pod, volumesOfClaim(application, dataClaim), path);
+  const containers = dataClaim ? claimMountsOf(application, dataClaim) : [];
+  return path && containers.length > 0 ? fileMountIn(containers, path) : undefined;
 }

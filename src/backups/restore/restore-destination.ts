@@ -4,7 +4,7 @@ import { strategyRefOf } from '#backups/api/backup-status.ts';
 import { listItems } from '#backups/api/parameter-lists.ts';
 import { annotatedParameters, type Parameters, recordedParameters } from '#backups/api/parameters.ts';
 import { isOfSameApplication } from '#backups/api/plan-backups.ts';
-import { engineOf } from '#backups/database/engine.ts';
+import { engineOf, isOnClaim } from '#backups/database/engine.ts';
 import { contentsOf } from '#backups/storage/contents.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { listed } from '#core/text/plural.ts';
@@ -94,7 +94,7 @@ export function restoreDestination(request: RestoreRequest): RestoreDestination 
   const { backup, parameters } = request;
   if (parameters['dataClaim']) return { text: fileText(parameters), conflict: fileConflict(request) };
   const { engine, isShipped } = engineOf(strategyRefOf(backup).name, parameters, 'restore');
-  if (!isShipped || engine === 'redis' || engine === 'sqlite') return {};
+  if (!isShipped || engine === 'redis' || isOnClaim(engine)) return {};
   const chosen = parameters['into'] || parameters['database'];
   if (chosen && chosen !== '*') return { text: databasesText([chosen]) };
   const { databases = [], truncated } = contentsOf(backup) ?? {};

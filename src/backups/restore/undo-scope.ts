@@ -8,7 +8,7 @@ import { CONNECTION_PARAMETERS } from '#backups/database/target.ts';
 import { lacksDatabase } from '#backups/storage/contents.ts';
 import type { RestorePoint } from './restore-point.ts';
 
-const LOCATION = [...CONNECTION_PARAMETERS, 'serverVersion', 'dataClaim', 'path'];
+const LOCATION = [...CONNECTION_PARAMETERS, 'serverVersion', 'dataClaim', 'path', 'runAsUser', 'exclude'];
 /** The other parameters of a restore describe its Backup, and would be wrong for the undo Backup. */
 const ABOUT_TARGET = [...LOCATION, 'capacity', 'eraseFirst'];
 

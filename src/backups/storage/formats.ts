@@ -3,7 +3,7 @@ import { fnv1a64 } from '#core/object/hash.ts';
 export type Parameters = Readonly<Record<string, string>>;
 
 /** The values of the parameter `format` for which the command strategies have their own scripts. */
-export const SHIPPED_FORMATS: readonly string[] = ['mariadb', 'mysql', 'sqlite', 'mongodb'];
+export const SHIPPED_FORMATS: readonly string[] = ['mariadb', 'mysql', 'sqlite', 'mongodb', 'files'];
 
 const READERS = ['format', 'restore', 'test', 'atomic'];
 
@@ -23,6 +23,22 @@ export function shippedFormat(parameters: Parameters, step: 'dump' | 'restore' |
   return command
     ? RELEASED_COMMANDS.get(fnv1a64(command))
     : SHIPPED_FORMATS.find((one) => one === parameters['format']);
+}
+
+export function isFilesClass(parameters: Parameters): boolean {
+  return shippedFormat(parameters, 'dump') === 'files';
+}
+
+export const SWITCH_TO_FILES =
+  "remove backups.classes.files from the chart's values, or delete that BackupClass; the built-in class also restores the archives of tar -cz";
+
+/** The dump command that the manual gave for a directory up to 0.11.0. */
+const PLAIN_TAR = 'tar -cz -C "$DATA_PATH" .';
+
+/** Lets the class `files` read a Backup of plain tar, whose own restore command would keep newer files. */
+export function asFilesBackup(recorded: Parameters, classes: readonly Parameters[]): Parameters {
+  const reader = formatOf(recorded) === PLAIN_TAR ? classes.find(isFilesClass) : undefined;
+  return reader ? withFormatOf(reader, recorded) : recorded;
 }
 
 /** Identifies what a command class writes: a shipped format, or else its dump command. Undefined for other classes. */

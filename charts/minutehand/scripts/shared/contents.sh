@@ -5,7 +5,7 @@
 # Leaves: a line in it for each call of `record`
 export CONTENTS="${CONTENTS:-$PWD/contents}"
 
-# The kind is databases, excluded, missing, stale, uncertain, unchecked, lagSeconds, oplog, compression or identity.
+# The kind is databases, excluded, missing, stale, uncertain, unchecked, lagSeconds, oplog, files, compression or identity.
 # The other arguments are the text.
 record() {
   local kind="$1"

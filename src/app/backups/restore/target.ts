@@ -10,7 +10,7 @@ import { type Parameters, recordedParameters } from '#backups/api/parameters.ts'
 import { type Application, applicationIn, ofGroup, referenceText } from '#backups/api/reference.ts';
 import { BACKUP_CLASS } from '#backups/api/resources.ts';
 import { capacityOf } from '#backups/database/capacity.ts';
-import { engineOf } from '#backups/database/engine.ts';
+import { engineOf, isOnClaim } from '#backups/database/engine.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import type { LiveObject, LiveReference } from '#core/kind/driver.ts';
 import { sameValue } from '#core/object/canonical.ts';
@@ -101,7 +101,7 @@ async function warnOfUnknownCapacity(
   const application = found.object;
   const parameters = { ...recordedParameters(object), ...stated };
   const { engine, isShipped } = engineOf(strategy.name, parameters, 'restore');
-  if (parameters['capacity'] || !isShipped || engine === 'sqlite' || engine === 'mongodb') return;
+  if (parameters['capacity'] || !isShipped || isOnClaim(engine) || engine === 'mongodb') return;
   const listing = await store.listLabelled({ type: CLAIM, namespace, labels: {} });
   if (capacityOf(application, objectsIn(listing)).data !== undefined) return;
   const what = `the capacity of ${application.kind} ${application.metadata.name} is unknown, so the restore may fill its volume unless its login can measure the free space`;

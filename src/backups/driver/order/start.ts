@@ -40,6 +40,7 @@ import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isControlledBy } from '#core/object/owner.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
+import { filesConflict, heldFilesOrder, misplacedFilesParameter } from './files-start.ts';
 import type { Order } from './order.ts';
 import {
   createFailure,
@@ -53,7 +54,7 @@ import {
 } from './order-plan.ts';
 import type { RunningOrder } from './running.ts';
 import { createdMessage, JOB_CREATED, orderWithStatus, startedAt, statusOf, statusSteps } from './status.ts';
-import { targetSourceOf } from './target-reads.ts';
+import { isOfFiles, targetSourceOf } from './target-reads.ts';
 
 /** The result of evaluating an order before any live reads. A plan is already final. */
 export type OrderEvaluation = OrderPlan | StartableOrder | RunningOrder;
@@ -169,7 +170,8 @@ function withPlanParameters(
     ...annotatedParameters(plan?.state === 'found' ? plan.object : undefined),
     ...annotatedParameters(order.object),
   };
-  const problem = annotatedProblem(own, strategy) ?? statedVersionProblem(own);
+  const problem =
+    annotatedProblem(own, strategy) ?? statedVersionProblem(own) ?? misplacedFilesParameter(start, own);
   if (problem !== undefined) return planFailure(order, problem, { facts });
   return { ...start, parameters: { ...start.parameters, ...own } };
 }
@@ -184,6 +186,10 @@ function withParameters(start: StartableOrder, strategy: KubeObject, input: Driv
   if (problem !== undefined) return planFailure(order, problem, { facts });
   const isOtherTarget = !sameValue(start.application, start.backup?.application);
   const parameters = effectiveParameters(sources, restore.overrides, isOtherTarget);
+  const misplaced = misplacedFilesParameter({ ...start, parameters }, restore.overrides);
+  if (misplaced !== undefined) return planFailure(order, misplaced, { facts });
+  // The destination of files depends on the application, which is read later.
+  if (isOfFiles({ ...start, parameters })) return { ...start, parameters };
   const { conflict } = restoreDestination({ ...restore, parameters, isOtherTarget });
   if (conflict && conflict.path === undefined)
     return planFailure(order, conflict.message, { facts, restoreOutcome: 'unchanged' });
@@ -256,7 +262,7 @@ function isManualBackup({ kindInfo, object }: Order): boolean {
 
 export function planStart(start: StartableOrder, input: OrderInput): OrderPlan {
   const { live, render, referents } = input;
-  const { order, application, facts, strategyRef, strategy, backup, conflict, passwords } = start;
+  const { order, application, facts, strategyRef, strategy, backup, passwords } = start;
   const found = live.object(applicationReference(start));
   switch (found.state) {
     case 'failed':
@@ -275,6 +281,9 @@ export function planStart(start: StartableOrder, input: OrderInput): OrderPlan {
   const previous = previousBackup(order, referents);
   const target = targetSourceOf(start, found.object, live);
   const { parameters } = target;
+  const conflict = isOfFiles(start) ? filesConflict(start, parameters) : start.conflict;
+  const held = isOfFiles(start) && heldFilesOrder({ ...start, conflict }, target);
+  if (held) return held;
   const origin = backupOrigin(order, input);
   const context = templateContext(order, {
     ...target,

@@ -7,14 +7,17 @@ import { engineOf } from '#backups/database/engine.ts';
 import type { TargetSource } from '#backups/database/target.ts';
 import { jobSettingsOf } from '#backups/driver/job/pod-settings.ts';
 import type { JobBackupStrategySpec } from '#backups/driver/strategy.ts';
+import { withFilesLocation } from '#backups/files/claim.ts';
+import { shippedFormat } from '#backups/storage/formats.ts';
 import type { LabelledReference, Live } from '#core/kind/driver.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { CLAIM } from '#core/object/resource.ts';
 import { itemsAt, memberAt } from '#core/object/value-at.ts';
+import { POD } from '#kubernetes/api/resources.ts';
 import type { Order } from './order.ts';
 
-interface Start {
+export interface Start {
   readonly order: Order;
   readonly strategyRef: { readonly name: string };
   readonly strategy: JobBackupStrategySpec;
@@ -49,13 +52,20 @@ function hasWorkStorageClass(parameters: Parameters): boolean {
   return typeof settings !== 'string' && Boolean(settings.workStorageClass);
 }
 
-/** Requests the Services and the claims, if the pod depends on what they say. */
-export function targetReads({
-  order: { namespace },
-  restore,
-  strategy,
-  parameters,
-}: Start): readonly LabelledReference[] {
+/** Whether the shipped scripts of the class `files` run the order. */
+export function isOfFiles({ parameters, restore }: Start): boolean {
+  return shippedFormat(parameters, restore ? 'restore' : 'dump') === 'files';
+}
+
+/** Requests the Services, the claims and the pods, if the order's pod depends on what they say. */
+export function targetReads(start: Start): readonly LabelledReference[] {
+  const {
+    order: { namespace },
+    restore,
+    strategy,
+    parameters,
+  } = start;
+  if (isOfFiles(start)) return [claimsIn(namespace), { type: POD, namespace, labels: {} }];
   const reads: LabelledReference[] = [];
   if (usesVariable(strategy, 'Target.Service')) reads.push({ type: SERVICE, namespace, labels: {} });
   const needsCapacity = restore
@@ -80,13 +90,17 @@ export function parametersFor(
 /** An order starts even if the lists cannot be read, because older roles do not allow them. */
 export function targetSourceOf(start: Start, application: KubeObject, live: Live): TargetSource {
   const reads = targetReads(start);
-  const objectsOf = (type: LabelledReference['type']): readonly KubeObject[] =>
-    reads.filter((one) => one.type === type).flatMap((one) => objectsIfRead(live.labelled(one)));
+  const objectsOf = (type: LabelledReference['type']): readonly KubeObject[] | undefined => {
+    const [list] = reads.filter((one) => one.type === type).map(live.labelled);
+    return list?.state === 'read' ? list.objects : undefined;
+  };
+  const parameters = parametersFor(start, application);
   return {
     application,
-    parameters: parametersFor(start, application),
+    parameters: isOfFiles(start) ? withFilesLocation(parameters, application) : parameters,
     strategyName: start.strategyRef.name,
     services: objectsOf(SERVICE),
     claims: objectsOf(CLAIM),
+    pods: objectsOf(POD),
   };
 }

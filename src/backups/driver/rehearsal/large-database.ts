@@ -1,4 +1,4 @@
-import { engineOf } from '#backups/database/engine.ts';
+import { engineOf, isOnClaim } from '#backups/database/engine.ts';
 import type { TargetSource } from '#backups/database/target.ts';
 import { serverCapacity } from '#backups/driver/job/claim-floor.ts';
 import { jobSettingsOf } from '#backups/driver/job/pod-settings.ts';
@@ -20,7 +20,7 @@ export function largeDatabaseDoubts(
 ): readonly StartProblem[] {
   const settings = jobSettingsOf(start.parameters);
   const { engine } = engineOf(start.strategyRef.name, start.parameters, 'dump');
-  if (!usesScripts(start) || engine === 'sqlite') return [];
+  if (!usesScripts(start) || isOnClaim(engine)) return [];
   if (typeof settings === 'string' || !usesDefaultDisk(settings)) return [];
   const { kind, metadata } = target.application;
   const capacity = serverCapacity({ ...target, claims: claimsOf(target.application, live) }) ?? 0;

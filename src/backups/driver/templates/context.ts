@@ -5,9 +5,11 @@ import { type Application, applicationIn } from '#backups/api/reference.ts';
 import { resolveTarget, type TargetSource } from '#backups/database/target.ts';
 import type { Order } from '#backups/driver/order/order.ts';
 import { originalApplication } from '#backups/restore/original-application.ts';
+import { filesPod } from '#backups/files/pod.ts';
 import type { PasswordScope } from '#backups/restore/password-scope.ts';
 import type { DestinationConflict } from '#backups/restore/restore-destination.ts';
 import { type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
+import { isUndoName } from '#backups/restore/undo-backup.ts';
 import { shippedFormat } from '#backups/storage/formats.ts';
 import { canonicalJson, isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
@@ -101,18 +103,22 @@ function restoreContext(source: ContextSource): JsonObject {
 /** Returns the template variables. Using any other variable is an error. */
 export function templateContext(order: Order, source: ContextSource): JsonObject {
   const { application, parameters, backup, previous } = source;
+  const format = shippedFormat(parameters, backup ? 'restore' : 'dump');
+  const files = format === 'files' && { Files: filesPod(application, parameters, source.pods) };
   return {
     Application: isObject(application) ? application : {},
     Parameters: withPlainLists(withoutJobSettings(parameters)),
     Release: { Name: application.metadata.name, Namespace: order.namespace },
-    Target: resolveTarget(source),
-    Format: shippedFormat(parameters, backup ? 'restore' : 'dump') ?? null,
+    Target: { ...resolveTarget(source), ...files },
+    Format: format ?? null,
     Mode: order.kindInfo.mode,
     [order.kindInfo.contextName]: {
       Name: order.name,
       Namespace: order.namespace,
       UID: order.uid ?? '',
-      ...(backup === undefined ? { Record: recordText(order, source) } : restoreContext(source)),
+      ...(backup === undefined
+        ? { Record: recordText(order, source), IsUndo: isUndoName(order.name) }
+        : restoreContext(source)),
     },
     Backup: backup === undefined ? null : backupContext(backup),
     ...(previous && { Previous: backupContext(sourceOf(previous)) }),

@@ -21,7 +21,7 @@ export const ROLES: readonly Role[] = ['the administrator', "the application's u
 export interface Subject {
   setup: Setup;
   /** The databases that its Backup must list. */
-  readonly databases: readonly string[];
+  readonly databases: readonly string[] | undefined;
   /** The schema and the data, read without the class's scripts. */
   state(): Promise<unknown>;
   /** Changes and deletes some data, and adds an object. */

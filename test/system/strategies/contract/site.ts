@@ -15,6 +15,8 @@ export interface Setup {
   readonly className: string;
   /** Default: a StatefulSet without a claim. */
   readonly application?: KubeObject;
+  /** Further objects, such as claims and pods. */
+  readonly objects?: readonly KubeObject[];
   /** The Plan's parameters. */
   readonly parameters?: Record<string, string>;
   /** The pods have no DNS, so the Secret needs the keys host and port. */
@@ -85,7 +87,8 @@ export class ChartSite extends StorageCluster {
   async use(setup: Setup): Promise<void> {
     this.setup = setup;
     const { application = statefulSet(), parameters = {}, className } = setup;
-    for (const object of [...(await chartObjects(setup.values)), application]) this.put(object);
+    for (const object of [...(await chartObjects(setup.values)), application, ...(setup.objects ?? [])])
+      this.put(object);
     const [apiGroup] = application.apiVersion.split('/');
     const applicationRef = { apiGroup, kind: application.kind, name: nameOf(application) };
     const annotations = Object.entries(parameters).map(([key, text]) => [

@@ -1,0 +1,49 @@
+// Reads files that the application may be changing.
+import { closeSync, constants, openSync, readSync } from 'node:fs';
+import { crc32 } from 'node:zlib';
+import type { Path } from '../files/paths.ts';
+import { CHUNK } from '../files/tar.ts';
+import { reading } from '../files/tree.ts';
+
+export interface OpenFile extends Disposable {
+  readonly fd: number;
+}
+
+/** Returns undefined if the file has vanished. A pipe that has taken its place does not block. */
+export function openFile(path: Path): OpenFile | undefined {
+  const fd = reading(path, (file) =>
+    openSync(file, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK),
+  );
+  return fd === undefined ? undefined : { fd, [Symbol.dispose]: () => closeSync(fd) };
+}
+
+/** Returns fewer bytes only at the end of the file. */
+export function bytesAt({ fd }: OpenFile, position: number, size: number): Buffer {
+  const bytes = Buffer.allocUnsafe(size);
+  let filled = 0;
+  for (let read = 1; read > 0 && filled < size; filled += read)
+    read = readSync(fd, bytes, filled, size - filled, position + filled);
+  return bytes.subarray(0, filled);
+}
+
+/** Yields up to `size` bytes from the start of the file. */
+export function* chunksOf(file: OpenFile, size: number): Generator<Buffer> {
+  for (let position = 0; position < size; position += CHUNK) {
+    const wanted = Math.min(CHUNK, size - position);
+    const chunk = bytesAt(file, position, wanted);
+    yield chunk;
+    if (chunk.length < wanted) return;
+  }
+}
+
+/** The checksum of the first `size` bytes. Undefined if there are fewer. */
+export function sumOf(file: OpenFile, size: number): number | undefined {
+  let [sum, read] = [0, 0];
+  for (const chunk of chunksOf(file, size)) [sum, read] = [crc32(chunk, sum), read + chunk.length];
+  return read === size ? sum : undefined;
+}
+
+export function sumAt(path: Path, size: number): number | undefined {
+  using file = openFile(path);
+  return file && sumOf(file, size);
+}

@@ -1,0 +1,121 @@
+/** Fits the pod of the class `files` to its application: the template variable `Target.Files`. */
+
+import { jobSettingsOf } from '#backups/driver/job/pod-settings.ts';
+import type { Parameters } from '#backups/storage/formats.ts';
+import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
+import {
+  asObject,
+  itemsAt,
+  memberAt,
+  objectAt,
+  textMember,
+  textMembers,
+  valueAt,
+} from '#core/object/value-at.ts';
+import { podSpecOf } from './claim.ts';
+import { mountsClaim, otherLivePods } from './claim-users.ts';
+import { filesUser } from './user.ts';
+
+/** The user of the other classes' pods. */
+const DEFAULT_USER = 999;
+const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+/** These labels differ in the pod that replaces one. */
+const OF_ONE_POD = /^(pod-template-hash|controller-revision-hash)$|^topology\.kubernetes\.io\//;
+
+/** The class's settings win over the application's. On OpenShift, they leave the user to the cluster. */
+function classChoosesUser(parameters: Parameters): boolean {
+  const settings = jobSettingsOf(parameters);
+  return typeof settings !== 'string' && 'runAsUser' in objectAt(settings.pod as Json, 'securityContext');
+}
+
+function securityOf(application: KubeObject, parameters: Parameters): JsonObject {
+  const { user, group, isRoot, capabilities } = filesUser(application, parameters);
+  const own = objectAt(podSpecOf(application), 'securityContext');
+  const isChosen = classChoosesUser(parameters);
+  const root = {
+    runAsUser: 0,
+    runAsGroup: group ?? 0,
+    runAsNonRoot: false,
+    capabilities: { add: capabilities },
+  };
+  return {
+    SecurityContext: omitUndefined({
+      runAsUser: user || DEFAULT_USER,
+      runAsGroup: group,
+      supplementalGroups: own['supplementalGroups'],
+      seLinuxOptions: own['seLinuxOptions'],
+      // Another group, or another policy, would make the kubelet change the claim's files.
+      fsGroup: own['fsGroup'] ?? null,
+      fsGroupChangePolicy: 'OnRootMismatch',
+    }),
+    ContainerContext: isRoot && !isChosen ? root : {},
+    IsUserGuessed: !isChosen && (user === undefined || (isRoot && !capabilities.includes('CHOWN'))),
+  };
+}
+
+/** Selects the pod whose node has the volume, and SQLite's shared memory. */
+function followedPods(
+  application: KubeObject,
+  claim: string,
+  pods?: readonly KubeObject[],
+): Json | undefined {
+  if (pods === undefined)
+    return Number(memberAt(application.status, 'replicas')) > 0
+      ? memberAt(application.spec, 'selector')
+      : undefined;
+  const running = otherLivePods(pods).find(
+    (pod) =>
+      mountsClaim(pod, claim) &&
+      textMember(pod.status, 'phase') === 'Running' &&
+      !pod.metadata.deletionTimestamp,
+  );
+  const labels = Object.entries(running?.metadata.labels ?? {}).filter(([key]) => !OF_ONE_POD.test(key));
+  return running && { matchLabels: Object.fromEntries(labels) };
+}
+
+/** Selects the application's pods. Its selector often matches those of its database too, which must keep running. */
+function applicationPods({ spec }: KubeObject, pods: readonly KubeObject[]): JsonObject {
+  const selector = objectAt(spec, 'selector');
+  const own = textMembers(valueAt(spec, ['template', 'metadata', 'labels']));
+  const wanted = Object.entries(textMembers(selector['matchLabels']));
+  const others = otherLivePods(pods)
+    .map(({ metadata }) => metadata.labels ?? {})
+    .filter((labels) => wanted.every(([key, value]) => labels[key] === value))
+    .flatMap((labels) => {
+      const differing = Object.entries(labels).filter(([key, value]) => own[key] !== value);
+      const [key, value] = differing.find(([name]) => !OF_ONE_POD.test(name)) ?? differing[0] ?? [];
+      return key === undefined ? [] : { key, operator: 'NotIn', values: [value ?? ''] };
+    });
+  const matchExpressions = [...itemsAt(selector, 'matchExpressions'), ...others];
+  return { ...selector, ...(matchExpressions.length > 0 && { matchExpressions }) };
+}
+
+/** @param pods all of the namespace, if they were read */
+export function filesPod(
+  application: KubeObject,
+  parameters: Parameters,
+  pods?: readonly KubeObject[],
+): JsonObject {
+  const pod = podSpecOf(application);
+  const nodeAffinity = valueAt(pod, ['affinity', 'nodeAffinity']);
+  const followed = followedPods(application, parameters['dataClaim'] ?? '', pods);
+  const term = (topologyKey: string, labelSelector: Json): Json => ({
+    [REQUIRED]: [{ topologyKey, labelSelector }],
+  });
+  return {
+    ...securityOf(application, parameters),
+    HostUsers: memberAt(pod, 'hostUsers') ?? null,
+    Tolerations: memberAt(pod, 'tolerations') ?? null,
+    NodeSelector: asObject(memberAt(pod, 'nodeSelector')),
+    BackupAffinity: omitUndefined({
+      nodeAffinity,
+      podAffinity: followed && term('kubernetes.io/hostname', followed),
+    }),
+    // All nodes have the same value of this key, so the scheduler runs either the restore or the application.
+    RestoreAffinity: omitUndefined({
+      nodeAffinity,
+      podAntiAffinity: term('kubernetes.io/os', applicationPods(application, pods ?? [])),
+    }),
+  };
+}
