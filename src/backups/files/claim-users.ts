@@ -20,14 +20,11 @@ export function mountsClaim({ spec }: KubeObject, claim: string): boolean {
 }
 
 /** The command that sets the replicas of a workload. */
-export function scaleCommand(
-  { kind, metadata: { name, namespace = '' } }: KubeObject,
-  replicas: number,
-): string {
+function scaleCommand({ kind, metadata: { name, namespace = '' } }: KubeObject, replicas: number): string {
   return shell`kubectl scale ${`${kind.toLowerCase()}/${name}`} -n ${namespace} --replicas=${`${replicas}`}`;
 }
 
-export const replicasOf = ({ spec }: KubeObject): number => Number(memberAt(spec, 'replicas') ?? 1);
+const replicasOf = ({ spec }: KubeObject): number => Number(memberAt(spec, 'replicas') ?? 1);
 
 /**
  * Why files cannot be restored to a claim now, and how to change that.
@@ -46,9 +43,6 @@ export function whyInUse(
     .filter((pod) => mountsClaim(pod, claim))
     .map(({ metadata }) => metadata.name);
   if (names.length === 0) return undefined;
-  const [who, it] =
-    names.length === 1
-      ? [`pod ${names[0]} still mounts`, 'it']
-      : [`the pods ${listed(names, 5)} still mount`, 'them'];
-  return `${who} the claim ${claim}; wait for ${it} to end, or stop ${it}`;
+  const wait = shell`kubectl wait --for=delete ${`pod/${names[0]}`} -n ${application.metadata.namespace ?? ''} --timeout=5m`;
+  return `the claim ${claim} is still mounted by the ${names.length === 1 ? 'pod' : 'pods'} ${listed(names, 5)}; stop what still runs, and wait with ${wait}`;
 }

@@ -6,6 +6,7 @@ import { annotatedParameters, type Parameters, recordedParameters } from '#backu
 import { isOfSameApplication } from '#backups/api/plan-backups.ts';
 import { engineOf, isOnClaim } from '#backups/database/engine.ts';
 import { contentsOf } from '#backups/storage/contents.ts';
+import { isFilesClass } from '#backups/storage/formats.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { listed } from '#core/text/plural.ts';
 import { shell } from '#core/text/shell-quote.ts';
@@ -58,7 +59,9 @@ function fileConflict({
   const [from, to] = [pathOf(recorded), pathOf(parameters)];
   const isSamePath = from === to;
   const isSameClaim = recorded['dataClaim'] === parameters['dataClaim'];
-  if (isSamePath && overrides['dataClaim'] !== undefined) return undefined;
+  // For files, whoever names another application has named its claim.
+  const isOfTarget = isOtherTarget && !isSameClaim && isFilesClass(parameters);
+  if (isSamePath && (isOfTarget || overrides['dataClaim'] !== undefined)) return undefined;
   if (isSamePath && isSameClaim) {
     const message = `The restore has another target, but would overwrite the original, ${fileText(recorded)}. Name the target's file with --parameter dataClaim=CLAIM --parameter path=PATH.`;
     return isOtherTarget ? { message } : undefined;
@@ -106,15 +109,19 @@ export function restoreDestination(request: RestoreRequest): RestoreDestination 
   };
 }
 
-/** The destination for a caller that may be unable to read classes and strategies. */
+/**
+ * The destination for a caller that may be unable to read classes and strategies.
+ * @param location for files: the claim and the path, with the application's defaults
+ */
 export function plannedDestination(
   backup: KubeObject,
   plan: KubeObject | undefined,
   overrides: Parameters,
   isOtherTarget: boolean,
+  location: Parameters = {},
 ): RestoreDestination {
   const current = plan && isOfSameApplication(plan, backup) ? annotatedParameters(plan) : {};
   const ofPlan = isOtherTarget ? { dataClaim: '', path: '', databases: '' } : current;
-  const parameters = { ...recordedParameters(backup), ...ofPlan, ...overrides };
+  const parameters = { ...recordedParameters(backup), ...ofPlan, ...overrides, ...location };
   return restoreDestination({ backup, parameters, overrides, isOtherTarget });
 }

@@ -87,9 +87,17 @@ export async function backsUpByDefault(
 }
 
 /** Without its Plan, a Backup is restored to the place that it has recorded. */
-function parametersOf({ backup }: RestoreRequest, plan: KubeObject, overrides: Parameters = {}): Parameters {
+function parametersOf(
+  { backup, location }: RestoreRequest,
+  plan: KubeObject,
+  overrides: Parameters = {},
+): Parameters {
   const usesRecord = plan.metadata.name !== backup.plan && isOfSameApplication(plan, backup.object);
-  return { ...(usesRecord && locationParameters(recordedParameters(backup.object))), ...overrides };
+  return {
+    ...(usesRecord && locationParameters(recordedParameters(backup.object))),
+    ...overrides,
+    ...location,
+  };
 }
 
 function undoJob(

@@ -1,16 +1,12 @@
 /** The conditions under which an order of the class `files` starts. */
 
-import { type Parameters, recordedParameters } from '#backups/api/parameters.ts';
+import type { Parameters } from '#backups/api/parameters.ts';
 import { readyReasonOf } from '#backups/api/ready-reasons.ts';
 import { type Application, applicationIn } from '#backups/api/reference.ts';
 import type { TargetSource } from '#backups/database/target.ts';
 import { filesProblem } from '#backups/files/claim.ts';
 import { whyInUse } from '#backups/files/claim-users.ts';
-import {
-  type DestinationConflict,
-  isSameFile,
-  restoreDestination,
-} from '#backups/restore/restore-destination.ts';
+import { type DestinationConflict, restoreDestination } from '#backups/restore/restore-destination.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import { sameValue } from '#core/object/canonical.ts';
@@ -43,14 +39,7 @@ export function filesConflict(
 ): DestinationConflict | undefined {
   if (restore === undefined) return undefined;
   const isOtherTarget = !sameValue(application, applicationIn(restore.backup));
-  const recorded = recordedParameters(restore.backup);
-  const { dataClaim = '' } = parameters;
-  // Whoever names another application has named its claim.
-  const isCounterpart =
-    dataClaim !== recorded['dataClaim'] && isSameFile({ ...recorded, dataClaim }, parameters);
-  return isOtherTarget && isCounterpart
-    ? undefined
-    : restoreDestination({ ...restore, parameters, isOtherTarget }).conflict;
+  return restoreDestination({ ...restore, parameters, isOtherTarget }).conflict;
 }
 
 /** A restore waits for its application to stop, but not so long that a drain of the node could start it. */

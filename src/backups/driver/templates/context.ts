@@ -5,7 +5,6 @@ import { type Application, applicationIn } from '#backups/api/reference.ts';
 import { resolveTarget, type TargetSource } from '#backups/database/target.ts';
 import type { Order } from '#backups/driver/order/order.ts';
 import { originalApplication } from '#backups/restore/original-application.ts';
-import { filesPod } from '#backups/files/pod.ts';
 import type { PasswordScope } from '#backups/restore/password-scope.ts';
 import type { DestinationConflict } from '#backups/restore/restore-destination.ts';
 import { type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
@@ -13,6 +12,7 @@ import { isUndoName } from '#backups/restore/undo-backup.ts';
 import { shippedFormat } from '#backups/storage/formats.ts';
 import { canonicalJson, isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { filesPod } from './files-pod.ts';
 
 /** The modes of the Jobs that belong to a Backup. */
 export type ArtifactMode = 'delete' | 'verify' | 'check';
