@@ -9,7 +9,11 @@ export function restoreNotes({ notes = '', contents, object }: RestorePoint): st
   if (hasReplacedRestore(recordedParameters(object))) return '';
   const [only, ...others] = contents?.databases ?? [];
   const advice = others.length > 0 ? 'To restore one database alone, pass --parameter database=NAME.' : '';
-  const rest = notes.replace(/The Backup has the databases .+? --parameter database=NAME\./, advice).trim();
+  const rest = notes
+    .replace(/The Backup has the databases .+? --parameter database=NAME\./, advice)
+    // The note in older Backups of MongoDB.
+    .replace('keeps the collections that this Backup lacks', 'drops each database first')
+    .trim();
   return others.length > 0 ? rest : rest.replace(`${only}: A restore`, 'A restore');
 }
 

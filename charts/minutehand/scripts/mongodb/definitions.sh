@@ -22,5 +22,3 @@ print_definitions() {
 unzip_start() { { gzip -d <"$1" || true; } 2>/dev/null; } # ARCHIVE
 
 print_stored_definitions() { unzip_start "$1" | print_definitions; } # ARCHIVE
-
-has_oplog() { unzip_start "$1" | print_prelude | grep '^{"db":"","collection":"oplog"' >/dev/null; } # ARCHIVE

@@ -8,6 +8,7 @@
 # Leaves on standard output, by COMMAND:
 #   databases  the database of each collection that existed at the end of the dump
 #   select     an uncompressed archive of these collections, and of the operations on them
+#   drop       an oplog that drops each DATABASE or DATABASE.COLLECTION on standard input. It reads no archive.
 use strict;
 
 my ($command, $archive, $internal, $database) = @ARGV;
@@ -236,6 +237,17 @@ sub print_selection {
   close_archive();
 }
 
+sub drop_entry {
+  my ($db, $collection) = split /\./, $_[0], 2;
+  return command_entry($db, drop => $collection) if defined $collection;
+  my $object = document(dropDatabase => "\x10" . pack 'V', 1);
+  return document(op => string('c'), ns => string("$db.\$cmd"), o => "\x03$object");
+}
+
+if ($command eq 'drop') {
+  print drop_entry($_) for map { /(.+)/ } <STDIN>;
+  exit;
+}
 survey();
 if ($command eq 'select') {
   print_selection();

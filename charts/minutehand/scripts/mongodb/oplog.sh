@@ -4,7 +4,7 @@
 # Reads: INTERNAL from tools.sh
 # Leaves: nothing
 
-read_oplog() { # databases|select ARCHIVE DATABASE, or * for all
+read_oplog() { # databases|select|drop ARCHIVE DATABASE, or * for all
   LC_ALL=C perl "${0%/*}/../mongodb/oplog.pl" "$1" "$2" "$INTERNAL" "$3"
 }
 

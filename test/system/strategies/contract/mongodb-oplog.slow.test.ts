@@ -233,6 +233,14 @@ describeWith(
       expect(await site.take()).toMatchObject(passes());
       expect(site.newest().contents.oplog).toBe(true);
       expect(await site.restoreNewest()).toMatchObject(REPLAYED);
+
+      await target.tool('mongoimport', 'shop', '{"_id":1}', 'added');
+      expect(await site.restoreNewest()).toMatchObject(
+        passes('newer than the Backup, and stay: shop.added.'),
+      );
+      await site.use(setupFor(target, { username: 'writer', password: 'x' }));
+      expect(await site.restoreNewest()).toMatchObject(REPLAYED);
+      expect(await target.documents('shop', 'added')).toEqual([]);
     });
 
     test('a former member that runs alone gets a plain dump without a warning', async () => {

@@ -46,17 +46,27 @@ describeWith(
 
       await server.insert(2);
       await server.insert(2, 'wiki');
+      await server.insert(2, 'other');
+      await server.command({ create: 'added' }, 'shop');
+      await server.command({ create: 'addedView', viewOn: 'items', pipeline: [] }, 'shop');
+      await server.command({ create: 'addedSeries', timeseries: { timeField: 'at' } }, 'shop');
+      await server.command({ insert: 'system.js', documents: [{ _id: 'added', value: 1 }] }, 'shop');
+      const shop = async () =>
+        (await server.command({ listCollections: 1, nameOnly: true }, 'shop')) +
+        (await server.command({ find: 'system.js' }, 'shop'));
       expect(await site.restoreNewest({ database: 'wikki' })).toMatchObject({
         ok: false,
         outcome: 'unchanged',
       });
       expect(await site.restoreNewest({ database: 'wiki' })).toMatchObject(passes());
       expect([await server.ids(), await server.ids('wiki')]).toEqual([[1, 2], [1]]);
+      expect(await shop()).toContain('added');
       expect(await site.restoreNewest()).toMatchObject({
         ok: true,
-        message: expect.stringContaining('skipped 1 '),
+        message: expect.not.stringMatching(/skipped|newer/),
       });
-      expect(await server.ids()).toEqual([1]);
+      expect([await server.ids(), await server.ids('other')]).toEqual([[1], [2]]);
+      expect((await shop()).match(/added|total|recent/g)).toEqual(['recent', 'total']);
 
       await server.command({ dropDatabase: 1 }, 'shop');
       const { command } = loadAdvice(site.artifactPath(), '', recordedParameters(site.newest().object));
@@ -133,10 +143,12 @@ describeWith(
       expect(await site.take()).toMatchObject(passes());
       expect(site.newest().contents.databases).toEqual(['admin']);
       await server.command({ drop: 'items' });
+      await server.command({ create: 'added' });
       await server.command({ insert: 'pbmLock', documents: [{ _id: 'running' }] });
       expect(await site.restoreNewest()).toMatchObject(passes('creates no users'));
       expect(await server.ids('admin')).toEqual([1]);
       expect(await server.command({ find: 'pbmLock' })).toContain('running');
+      expect(await server.command({ listCollections: 1, nameOnly: true })).not.toContain('added');
     });
 
     test("with the official image's login, the Backups of a user's own class and of the chart's both restore", async () => {
