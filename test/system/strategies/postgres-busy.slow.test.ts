@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
 import { failed, succeeded, useServer } from './postgres-backup.ts';
@@ -23,6 +23,17 @@ for (const version of [17, 14, 18])
       return {
         sql,
         dump: (env: Env = {}) => server.script('dump', { PGDATABASE: name, ...env }),
+        /** Runs the statements once, right before the first call of a program for which the condition holds. */
+        async dumpWith(...hooks: [program: string, condition: string, text: string][]) {
+          const bin = `${server.root}/${name}`;
+          await mkdir(bin);
+          for (const [program, condition, text] of hooks) {
+            const hook = `if ${condition} && mkdir ${program}.done 2>/dev/null; then psql -Xqc "${text}"; fi`;
+            const script = `#!/bin/sh\nPATH=${server.env.PATH}\n${hook}\nexec ${program} "$@"`;
+            await writeFile(`${bin}/${program}`, script, { mode: 0o755 });
+          }
+          return server.script('dump', { PGDATABASE: name, PATH: `${bin}:${server.env.PATH}` });
+        },
         /** Runs the statements, and leaves their transaction open. */
         async hold(text: string) {
           onTestFinished(await server.session(`BEGIN; ${text}`, name));
@@ -82,6 +93,23 @@ for (const version of [17, 14, 18])
         await expectComplete(await db.dump({ PGUSER: 'reader', RESTORE_USER: 'postgres' }));
       },
     );
+
+    test('a table that is created right before the snapshot, and rewritten after it, has its rows', async () => {
+      const db = await createDatabase('DROP TABLE later');
+      const dump = await db.dumpWith(
+        ['mkfifo', 'true', 'CREATE TABLE later AS TABLE items'],
+        ['pg_dump', '[ "$1" = -w ]', rewrite('later')],
+      );
+      await expectComplete(dump);
+    });
+
+    test("an extension's table that is reloaded after the other tables are locked has its rows", async () => {
+      const db = await createDatabase(`CREATE EXTENSION citext; ALTER EXTENSION citext ADD TABLE later;
+        UPDATE pg_extension SET extconfig = ARRAY['later'::regclass], extcondition = '{""}' WHERE extname = 'citext';
+        CREATE TABLE filler AS SELECT md5(n::text) FROM generate_series(1, 20000) n`);
+      await db.migrate('LOCK later', 'SELECT pg_sleep(2); TRUNCATE later; INSERT INTO later TABLE items');
+      await expectComplete(await db.dump());
+    });
 
     test('a lock that outlasts the wait fails the backup, unless its table is excluded', async () => {
       const db = await createDatabase();

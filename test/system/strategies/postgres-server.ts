@@ -55,6 +55,8 @@ export interface ServerOptions {
   readonly prefix?: string;
   /** Whether the test changes the installation, so that other servers cannot share it. */
   readonly hasOwnPrograms?: boolean;
+  /** Whether the server has another system identifier than the usual ones, as on a new volume. */
+  readonly isNew?: boolean;
   /** Lines of postgresql.conf. */
   readonly settings?: readonly string[];
   /** The size of a file system for the data, and of another for the log. */
@@ -67,7 +69,7 @@ export interface ServerOptions {
 /** Starts a server on loopback. `env` has the PATH of its programs and the credentials of its superuser. */
 export async function startPostgres(
   version: number,
-  { prefix, hasOwnPrograms, settings = [], volume, logVolume, primary }: ServerOptions = {},
+  { prefix, hasOwnPrograms, isNew, settings = [], volume, logVolume, primary }: ServerOptions = {},
 ) {
   const root = await mkdtemp('/tmp/minutehand-pg-');
   await chmod(root, 0o777);
@@ -95,8 +97,10 @@ export async function startPostgres(
   ];
   await writeFile(join(root, 'settings'), `${lines.join('\n')}\n`);
   const initdb = '-N -U postgres -A md5 --pwfile=password -E UTF8 --locale=C'.split(' ');
-  const empty = await preparedDirectory(`postgres ${prefix ?? version}`, root, (directory) =>
-    run('initdb', [...initdb, '-X', `${directory}/log`, `${directory}/data`]),
+  const empty = await preparedDirectory(
+    `postgres ${prefix ?? version}${isNew ? ' new' : ''}`,
+    root,
+    (directory) => run('initdb', [...initdb, '-X', `${directory}/log`, `${directory}/data`]),
   );
   const create = primary
     ? `PGAPPNAME=replica1 pg_basebackup -R -N -c fast -p ${primary} -D volume/data`
@@ -121,7 +125,7 @@ export async function startPostgres(
   ) {
     const cwd = await mkdtemp(join(root, 'pod-'));
     await chmod(cwd, 0o777);
-    for (const file of ['dump', 'roles'])
+    for (const file of ['dump', 'roles', 'passwords'])
       if (from && existsSync(join(from, file))) await copyFile(join(from, file), join(cwd, file));
     const script = join(scripts, 'postgres', SCRIPT_OF_STEP[name]);
     const HOSTNAME = `${basename(cwd)}-abcde`;

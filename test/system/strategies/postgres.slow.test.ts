@@ -4,7 +4,16 @@ import { execa } from 'execa';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
 import { documentedCommands } from './contract/contract.ts';
-import { APP, backUp, failed, LOGIN, MERGE, succeeded, useServer } from './postgres-backup.ts';
+import {
+  APP,
+  backUp,
+  failed,
+  LOGIN,
+  MERGE,
+  startWithRoles,
+  succeeded,
+  useServer,
+} from './postgres-backup.ts';
 import {
   ADMINISTERED,
   DUPLICATE,
@@ -68,9 +77,14 @@ for (const version of [17, 15])
         );
         expect(await readFile(db.file('roles'), 'utf8')).not.toMatch(/md5|SCRAM|esame|staging/);
         if (!recorded) await rm(db.file('roles'));
-        const fresh = await startPostgres(version);
+        const fresh = await startPostgres(version, { isNew: true });
         onTestFinished(fresh.stop);
-        expect(succeeded(await db.restore({ PGDATABASE: 'other' }, fresh))).toMatch(/without passwords.*app/);
+        if (!recorded) await rm(db.file('passwords'));
+        const message = succeeded(await db.restore({ PGDATABASE: 'other' }, fresh));
+        expect(message).toContain(
+          recorded ? 'ALTER ROLE maker CREATEDB;' : "ALTER ROLE app LOGIN PASSWORD '...';",
+        );
+        if (recorded) await fresh.sql('ALTER ROLE maker CREATEDB');
         const roles = `\\du (app|ro|maker|${odd})\n\\drds ${odd}\nSELECT pg_has_role('maker', 'app', 'USAGE')`;
         if (recorded) expect(await fresh.sql(roles)).toBe(await server.sql(roles));
         await fresh.sql(`ALTER ROLE app ${LOGIN}`);
@@ -160,7 +174,7 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
       `${SMALL} CREATE ROLE gone; GRANT ALL ON item TO gone`,
       'DROP OWNED BY gone; DROP ROLE gone',
       APP,
-      /lacks the roles gone/,
+      /lacks the roles gone.* run: CREATE ROLE gone;/,
     ],
     ['a merge that would lock the owner out', SMALL, '', { ...MERGE, PGUSER: 'reader' }, /objects of app/],
     [
@@ -314,6 +328,24 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
     const db = await backUp(server, ADMINISTERED, APP);
     const message = succeeded(await db.verify({ CHECK: 'SELECT count(*) = 6 FROM note' }));
     expect(JSON.parse(message)).toEqual({ restoreSeconds: expect.any(Number) });
+  });
+
+  test.each([
+    [32, true],
+    [8, false],
+  ])('with %i workers, the test and the restore of 1,000 tables both succeed: %s', async (workers, ok) => {
+    const own = await startWithRoles(17, { settings: [`max_worker_processes = ${workers}`] });
+    onTestFinished(own.stop);
+    await own.sql('CREATE DATABASE metrics OWNER app');
+    const tables = `SELECT format('CREATE TABLE metric_%s(id serial PRIMARY KEY, label text)', g)
+      FROM generate_series(1, 1000) g \\gexec`;
+    await own.sql(tables, 'metrics', 'app');
+    const env = { ...APP, PGDATABASE: 'metrics', DEFAULT_RESTORE_MODE: 'exact' };
+    const { directory } = await own.script('dump', env);
+    for (const step of ['verify', 'restore'] as const) {
+      const message = expect.stringContaining(ok ? '' : 'out of shared memory');
+      expect(await own.script(step, env, directory), step).toMatchObject({ ok, message });
+    }
   });
 
   test('a swap blocks a second restore, and the next one drops its database if it is killed', async () => {

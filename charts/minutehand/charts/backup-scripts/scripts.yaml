@@ -1794,8 +1794,26 @@ mongodb/definitions.sh: |
   unzip_start() { { gzip -d <"$1" || true; } 2>/dev/null; } # ARCHIVE
 
   print_stored_definitions() { unzip_start "$1" | print_definitions; } # ARCHIVE
+mongodb/drop.sh: |
+  
+  list_target() { # DATABASES, one on each line
+    { try_tool mongodump --archive --verbose --numParallelCollections=1 || true; } | head -c 1 >/dev/null
+    logged_collections 'archive prelude' | without_internal | awk -F . 'NR == FNR { wanted[$0]; next } $1 in wanted' \
+      <(printf '%s\n' "$1") -
+  }
 
-  has_oplog() { unzip_start "$1" | print_prelude | grep '^{"db":"","collection":"oplog"' >/dev/null; } # ARCHIVE
+  drop_databases() { # DATABASES, one on each line
+    local databases=$1 newer
+    list_target "$databases" >present
+    mkdir -p drops
+    if { sed '/^admin$/d' <<<"$databases" && sed -n '/^admin\./p' present; } |
+      read_oplog drop '' '' >drops/oplog.bson 2>log && try_tool mongorestore --oplogReplay --dir=drops; then
+      return 0
+    fi
+    newer=$(grep -vxFf collections present) || return 0
+    remark warning "These collections are newer than the Backup, and stay: $(listed "$newer"). Drop them, or restore" \
+      "with the role dbAdminAnyDatabase. The cause: $(logged_cause | cut -c -180)."
+  }
 mongodb/dump.sh: |
   . "${0%/*}/../shared/contents.sh"
   . "${0%/*}/../shared/drain.sh"
@@ -1816,7 +1834,7 @@ mongodb/dump.sh: |
   record_tallies count_rows
   if ! $has_moment; then record_renames; fi
   drain archive
-  echo 'note: A restore keeps the collections that this Backup lacks. If it fails, the target can be partly restored.' >&2
+  echo 'note: A restore drops each database first. If it fails, the target can be partly restored.' >&2
 mongodb/export.sh: |
   . "${0%/*}/../mongodb/oplog.sh"
 
@@ -1877,6 +1895,15 @@ mongodb/load.sh: |
   INSERT_OPTIONS=(--bypassDocumentValidation --batchSize=100)
   LOAD_OPTIONS=(--archive="$DUMP" --gzip "${INSERT_OPTIONS[@]}"
     --nsExclude='admin.system.*' --nsExclude='admin.pbm*' --nsExclude='config.*')
+
+  read_collections() {
+    run_tool mongorestore --archive="$DUMP" --gzip --dryRun --verbose
+    logged_collections 'archive prelude' >collections
+    [ -s collections ] || fail "mongorestore has not listed the archive's collections, so it is unknown whether the" \
+      'Backup has an oplog. Use an image with the official database tools.'
+  }
+
+  has_oplog() { grep -qxF .oplog collections; }
 
   create_collection() { # DATABASE.COLLECTION DEFINITION
     local name=$1 definition=$2
@@ -1961,7 +1988,7 @@ mongodb/load.sh: |
 
   load_archive() { # DATABASE, or * for all
     local database=$1 reason=
-    if has_oplog "$DUMP"; then
+    if has_oplog; then
       if replay "$database"; then
         list_skipped | sed -n '/\.system\.js$/p' | warn_of_skipped
         return
@@ -2179,6 +2206,17 @@ mongodb/oplog.pl: |
     close_archive();
   }
 
+  sub drop_entry {
+    my ($db, $collection) = split /\./, $_[0], 2;
+    return command_entry($db, drop => $collection) if defined $collection;
+    my $object = document(dropDatabase => "\x10" . pack 'V', 1);
+    return document(op => string('c'), ns => string("$db.\$cmd"), o => "\x03$object");
+  }
+
+  if ($command eq 'drop') {
+    print drop_entry($_) for map { /(.+)/ } <STDIN>;
+    exit;
+  }
   survey();
   if ($command eq 'select') {
     print_selection();
@@ -2187,7 +2225,7 @@ mongodb/oplog.pl: |
   }
 mongodb/oplog.sh: |
   
-  read_oplog() { # databases|select ARCHIVE DATABASE, or * for all
+  read_oplog() { # databases|select|drop ARCHIVE DATABASE, or * for all
     LC_ALL=C perl "${0%/*}/../mongodb/oplog.pl" "$1" "$2" "$INTERNAL" "$3"
   }
 
@@ -2219,6 +2257,7 @@ mongodb/renames.sh: |
 mongodb/restore.sh: |
   . "${0%/*}/../shared/restore-frame.sh"
   . "${0%/*}/../mongodb/load.sh"
+  . "${0%/*}/../mongodb/drop.sh"
 
   RENAME_ADVICE='A MongoDB database cannot be restored under another name.'
 
@@ -2228,16 +2267,16 @@ mongodb/restore.sh: |
   }
 
   check_destination() {
-    local stored
-    run_tool mongorestore --archive="$DUMP" --gzip --dryRun --verbose
-    stored=$(logged_databases 'archive prelude')
-    if has_oplog "$DUMP" && databases_after_oplog "$DUMP" >names 2>/dev/null; then stored=$(cat names); fi
+    read_collections
+    stored=$(databases_of <collections)
+    if has_oplog && databases_after_oplog "$DUMP" >names 2>/dev/null; then stored=$(cat names); fi
     choose_destination "$stored" "${DB_NAME:-}" "${USUAL_DB_NAME:-}"
     [ -z "$new_name" ] || reject_destination "$stored" "$new_name"
   }
 
   load_backup() {
     stage partly-changed
+    if [ "${DATABASE:-*}" = '*' ]; then drop_databases "$stored"; else drop_databases "$DATABASE"; fi
     load_archive "${DATABASE:-*}"
     remark warning "A restore creates no users or roles. On a new server, create the application's users again."
   }
@@ -2264,6 +2303,7 @@ mongodb/test.sh: |
   done
 
   uri=mongodb://127.0.0.1:$port/
+  read_collections
   load_archive '*'
 mongodb/tools.sh: |
   . "${0%/*}/../shared/fail.sh"
@@ -2278,7 +2318,8 @@ mongodb/tools.sh: |
 
   logged_cause() {
     local cause
-    cause=$(grep -m 1 'Failed: ' log || tail -n 1 log)
+    cause=$(grep -m 1 'Failed: ' log || sed '/failed to get server version$/d' log | tail -n 1)
+    cause=$(sed -E 's/applyOps \([^)]*\):/applyOps:/' <<<"$cause")
     cause=${cause#*$'\t'}
     cause=${cause#Failed: }
     printf %s "${cause%.}"
@@ -2316,9 +2357,13 @@ mongodb/tools.sh: |
 
   without_internal() { sed -E "/$INTERNAL/d"; }
 
-  logged_databases() { # WORDS
-    sed -nE "s/^[^\t]*\t$1 [\`\"]?([^.]+\.)/\1/p" log | without_internal | cut -d . -f 1 | sort -u
+  logged_collections() { # WORDS
+    sed -nE "s/^[^\t]*\t$1 [\`\"]?([^.]*\..*[^\`\"])[\`\"]?$/\1/p" log
   }
+
+  databases_of() { without_internal | cut -d . -f 1 | sed '/^$/d' | sort -u; }
+
+  logged_databases() { logged_collections "$1" | databases_of; } # WORDS
 mysql/account.sh: |
   
   read_account() {
@@ -4124,7 +4169,9 @@ postgres/cause.sh: |
   privilege_advice() { # ERROR
     local error=$1 user=${PGUSER:-USER}
     printf 'Grant that privilege, or use another PGUSER'
-    if [[ $step = dump && $error =~ denied\ for\ (schema|table|sequence) ]]; then
+    if [ -s "$tmp/roles.withheld" ]; then
+      printf ". If a new role lacks it, first create that role with the privileges in the pod's log"
+    elif [[ $step = dump && $error =~ denied\ for\ (schema|table|sequence) ]]; then
       printf '. GRANT pg_read_all_data TO "%s" lets it read all tables of the server' "${user//\"/\"\"}"
     fi
   }
@@ -4211,6 +4258,7 @@ postgres/checks.sh: |
     check_timescale
     check_exclusions
     warn_about_standby_backup
+    if grep -q '"hiddenMappings": "F' "$tmp/record"; then read_record "$home_db" hiddenMappings; fi >"$tmp/mappings"
     forget_errors
   }
 
@@ -4240,6 +4288,13 @@ postgres/checks.sh: |
       time=$(read_record "$home_db" standby,dataTime)
       warn "The backup was taken from a standby that was behind. Its data is from $time."
     fi
+  }
+
+  warn_about_hidden_mappings() {
+    if [ ! -s "$tmp/mappings" ]; then return 0; fi
+    if [[ $method = in-place && -z $(only_types 'USER MAPPING' <"$tmp/own") ]]; then return 0; fi
+    warn 'The backup could not read the options of some user mappings, which now have no user or password.' \
+      "Set them with ALTER USER MAPPING: $(<"$tmp/mappings")."
   }
 
   list_readers() {
@@ -4384,6 +4439,7 @@ postgres/clean-up.sh: |
 postgres/common.sh: |
   . "${0%/*}/../shared/connection.sh"
   . "${0%/*}/../shared/contents.sh"
+  . "${0%/*}/../shared/accounts.sh"
   . "${0%/*}/../postgres/step.sh"
   . "${0%/*}/../postgres/cause.sh"
   . "${0%/*}/../postgres/session.sh"
@@ -4551,6 +4607,7 @@ postgres/dump-database.sh: |
   . "${0%/*}/../postgres/size.sh"
   . "${0%/*}/../postgres/space.sh"
   . "${0%/*}/../postgres/record.sh"
+  . "${0%/*}/../postgres/passwords.sh"
 
   start_step dump
   trap on_exit EXIT
@@ -4560,9 +4617,8 @@ postgres/dump-database.sh: |
   record databases "$database"
   standby=null
   if is_standby; then standby=$(wait_for_standby); fi
-  if identifier=$(sql "$PGDATABASE" <<<'SELECT system_identifier FROM pg_control_system()' 2>/dev/null); then
-    record identity "$identifier"
-  fi
+  identifier=$(system_identifier "$PGDATABASE")
+  if [ -n "$identifier" ]; then record identity "$identifier"; fi
 
   prepare_exclusions
   mapfile -t options <"$tmp/exclusions"
@@ -4590,6 +4646,7 @@ postgres/dump-database.sh: |
   fi
   forget_errors
   write_record "$size" "$standby" "$excluded"
+  record_hashes "$identifier"
   succeed
 postgres/dump.sh: |
   #!/usr/bin/env bash
@@ -4848,11 +4905,13 @@ postgres/foundation.sh: |
 
   recorded_extensions_sql() {
     cat <<'SQL'
-  DO $do$ DECLARE e jsonb; BEGIN
-    FOR e IN SELECT jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') LOOP
+  DO $do$ DECLARE e jsonb; creator text; BEGIN
+    FOR e, creator IN SELECT x, unnest(ARRAY[x->>'owner', 'none'])
+      FROM jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') x
+    LOOP
       BEGIN
         EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I %s; RESET ROLE',
-          e->>'owner', e->>'name', e->>'schema',
+          creator, e->>'name', e->>'schema',
           (SELECT format('VERSION %L', version) FROM pg_available_extension_versions
             WHERE name = e->>'name' AND version = e->>'version'));
       EXCEPTION WHEN OTHERS THEN NULL; END;
@@ -5302,7 +5361,7 @@ postgres/parallel.sh: |
   
   can_load_directly() { # DATABASE
     local database=$1 client server
-    if [ -e "$tmp/balanced" ]; then return 1; fi
+    if [ -e "$tmp/balanced" ] || grep -q '^ALTER FOREIGN' "$tmp/skipped"; then return 1; fi
     client=$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
     server=$(sql "$database" <<<'SHOW server_version_num') || return
     [ "$client" -le $((server / 10000)) ]
@@ -5371,6 +5430,56 @@ postgres/parallel.sh: |
     ('client_connection_check_interval', '1s'),
     ('maintenance_work_mem', greatest(1024, pg_size_bytes(current_setting('maintenance_work_mem')) / 1024 / :jobs)::text)
   ) wanted(name, value) USING (name)
+  SQL
+  }
+postgres/passwords.sh: |
+  . "${0%/*}/../shared/accounts.sh"
+
+  system_identifier() { # DATABASE
+    sql "$1" <<<'SELECT system_identifier FROM pg_control_system()' 2>/dev/null || true
+  }
+
+  record_hashes() { # IDENTIFIER
+    local identifier=$1
+    if [ ! -s roles ]; then return 0; fi
+    sql "$PGDATABASE" <<'SQL' | keep_passwords "$identifier" || note "The passwords could not be read: $(cause)"
+  \set record `cat roles`
+  SELECT has_table_privilege('pg_authid', 'SELECT') AS readable \gset
+  \if :readable
+    SELECT encode(convert_to(rolname, 'UTF8'), 'hex') || ' ' || encode(convert_to(rolpassword, 'UTF8'), 'hex')
+    FROM pg_authid JOIN jsonb_to_recordset(:'record'::jsonb->'roles') r(name text) ON name = rolname WHERE rolcanlogin;
+  \endif
+  SQL
+  }
+
+  list_usable_hashes() { # DATABASE
+    if [ -f "$PASSWORDS" ]; then usable_passwords "$(system_identifier "$1")" "${PGHOST:-}"; fi
+  }
+
+  set_passwords_sql() {
+    if [ ! -s "$tmp/hashes" ]; then return 0; fi
+    cat <<'SQL'
+  SELECT :'logins' <> '{}' AND has_database_privilege(current_database(), 'TEMPORARY') AS possible \gset
+  \if :possible
+    \set SHOW_CONTEXT never
+    SELECT set_config('minutehand.logins', :'logins', true) \g /dev/null
+    SELECT set_config(name, value, true) FROM pg_settings JOIN (VALUES ('log_error_verbosity', 'terse'),
+      ('md5_password_warnings', 'off'), ('pg_stat_statements.track', 'none'), ('pgaudit.log', 'none')
+    ) quiet(name, value) USING (name) WHERE :'super' OR context = 'user' \g /dev/null
+    CREATE TEMPORARY TABLE minutehand_hashes (name text, hash text) ON COMMIT DROP;
+    \cd :tmp
+    \copy minutehand_hashes FROM 'hashes' (DELIMITER ' ')
+    DO $$ DECLARE r record; BEGIN
+      FOR r IN SELECT role, encode(decode(hash, 'hex'), 'escape') AS hash
+        FROM minutehand_hashes, unnest(current_setting('minutehand.logins')::text[]) role
+        WHERE name = encode(convert_to(role, 'UTF8'), 'hex')
+      LOOP
+        BEGIN
+          EXECUTE format('ALTER ROLE %I LOGIN PASSWORD %L', r.role, r.hash);
+        EXCEPTION WHEN OTHERS THEN NULL; END;
+      END LOOP;
+    END $$;
+  \endif
   SQL
   }
 postgres/progress.sh: |
@@ -5559,17 +5668,30 @@ postgres/record.sh: |
     cat <<'SQL'
   SELECT oid AS db, :'user' = '' AND pg_is_in_recovery() AS standby,
     coalesce(nullif(:'user', ''), session_user) AS "user",
-    current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int AS locks
+    current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int AS locks,
+    (SELECT current_setting('max_locks_per_transaction')::bigint * (sum(setting::int) + 1) FROM pg_settings
+      WHERE name ~ '^max_(connections|worker_processes|wal_senders|prepared_transactions)$' OR name = CASE
+        WHEN :SERVER_VERSION_NUM >= 180000 THEN 'autovacuum_worker_slots' ELSE 'autovacuum_max_workers' END
+    ) AS lock_table,
+    (SELECT coalesce(string_agg(format('FOR %s SERVER %I', coalesce(nullif(umuser, 0)::regrole::text, 'PUBLIC'),
+        s.srvname), ', ' ORDER BY umid), '')
+      FROM pg_user_mappings JOIN pg_foreign_server s ON s.oid = srvid
+      WHERE umoptions IS NULL AND NOT current_setting('is_superuser')::bool AND NOT CASE
+        WHEN umuser = 0 THEN pg_has_role(srvowner, 'USAGE')
+        ELSE usename = current_user AND (pg_has_role(srvowner, 'USAGE') OR has_server_privilege(srvid, 'USAGE')) END
+    ) AS hidden
   FROM pg_database WHERE datname = current_database() \gset
 
   WITH RECURSIVE users(id) AS (
-    SELECT oid FROM pg_roles WHERE rolname !~ '^pg_' AND (oid = 10 OR rolname IN (:'user', session_user)
+    SELECT oid FROM pg_roles WHERE rolname ~ '^pg_(read|write)_all_data$' OR rolname !~ '^pg_' AND (
+      oid = 10 OR (rolsuper AND rolcanlogin) OR rolname IN (:'user', session_user)
       OR oid IN (SELECT setrole FROM pg_db_role_setting WHERE setdatabase = :db)
       OR oid IN (SELECT refobjid FROM pg_shdepend
         WHERE dbid = :db OR (classid = 'pg_database'::regclass AND objid = :db)))
     UNION SELECT member FROM pg_auth_members JOIN users ON roleid = id
   ), needed(id) AS (TABLE users UNION SELECT roleid FROM pg_auth_members JOIN needed ON member = id)
   SELECT jsonb_build_object('formatVersion', 1, 'mode', :'mode', 'user', :'user', 'locks', :locks,
+    'lockTable', :lock_table, 'hiddenMappings', :'hidden',
     'size', :'size'::jsonb, 'standby', :'taken'::jsonb, 'excluded', :'excluded'::jsonb,
     'preload', coalesce(
       (SELECT setting FROM pg_settings WHERE name = 'shared_preload_libraries'),
@@ -5627,7 +5749,11 @@ postgres/record.sh: |
   UNION ALL
   SELECT 'warning: A restore in one transaction may run out of locks. Raise max_locks_per_transaction.'
     FROM me WHERE NOT (rolsuper AND :'mode' = 'exact')
-      AND (SELECT count(*) * 3 FROM pg_class WHERE oid >= 16384) + (SELECT count(*) FROM pg_largeobject_metadata) > :locks
+      AND (SELECT count(*) * 3 FROM pg_class WHERE oid >= 16384) + (SELECT count(*) FROM pg_largeobject_metadata)
+        > :lock_table
+  UNION ALL
+  SELECT format('note: The Backup lacks the options of the user mappings %s. Only a superuser reads all.', :'hidden')
+    WHERE :'hidden' <> ''
   UNION ALL
   SELECT format('warning: Replication slot %I must be dropped before a restore into this database.', slot_name)
     FROM pg_replication_slots WHERE datoid = :db AND :'mode' = 'exact'
@@ -5693,7 +5819,7 @@ postgres/render.sh: |
     split_list "$parts" || return
     for part in "$parts"/*; do
       case $part:$place in
-        *.SQL:*) definitions dump | with_index_memory | as_psql_input ;;
+        *.SQL:*) definitions dump | without_lines "$tmp/skipped" | with_index_memory | as_psql_input ;;
         *.BLOBS:in-transaction) archive_sql dump | sed -E '/^(BEGIN|COMMIT);$/d' ;;
         *) archive_sql dump ;;
       esac <"$part" || return
@@ -5891,6 +6017,7 @@ postgres/restore.sh: |
   report_database() {
     local kind text
     warn_about_lost_readers
+    warn_about_hidden_mappings
     while read -r kind text; do
       if $is_packed; then text="${selected_names[current]}: $text"; fi
       remark "${kind%:}" "$text"
@@ -5905,7 +6032,8 @@ postgres/rewrites.sh: |
 
   list_table_files() {
     sql "$PGDATABASE" <<'SQL'
-  SELECT concat_ws(' ', oid, relfilenode, translate(oid::regclass::text, E'\n', ' '))
+  SELECT concat_ws(' ', oid, relfilenode, oid IN (SELECT unnest(extconfig) FROM pg_extension),
+    translate(oid::regclass::text, E'\n', ' '))
   FROM pg_class WHERE oid >= 16384 AND relkind = 'r' AND relpersistence <> 't'
   SQL
   }
@@ -5920,10 +6048,10 @@ postgres/rewrites.sh: |
     list_entries dump >"$tmp/entries"
   }
 
-  list_rewritten_tables() {
-    without_lines "$tmp/files-after" <"$tmp/files-before" | awk '
+  list_rewritten_tables() { # KINDS
+    sort "$tmp/files-before" "$tmp/files-after" | uniq -u | awk -v kinds="$1" '
       FILENAME != "-" { if ($4 == "ROWS") dumped[$3]; next }
-      $1 in dumped { sub(/^[0-9]+ [0-9]+ /, ""); print }' "$tmp/entries" -
+      $1 in dumped && index(kinds, $3) && !seen[$1]++ { sub(/^[0-9]+ [0-9]+ . /, ""); print }' "$tmp/entries" -
   }
 
   dump_after_rewrites() { # NAME of the database, OPTION...
@@ -5939,7 +6067,12 @@ postgres/rewrites.sh: |
         wait $process
         list_table_files >"$tmp/files-after"
       fi
-      rewritten=$(list_rewritten_tables | enumerate)
+      rewritten=$(list_rewritten_tables tf | enumerate)
+      if [ -z "$rewritten" ] && grep -qE '^[0-9]+ [0-9]+ t ' "$tmp/files-after"; then
+        wait $process
+        list_table_files >"$tmp/files-after"
+        rewritten=$(list_rewritten_tables t | enumerate)
+      fi
       if [ -z "$rewritten" ] || [ $attempt = $DUMP_ATTEMPTS ]; then break; fi
 
       stop_pg_dump
@@ -5957,22 +6090,51 @@ postgres/rewrites.sh: |
     fi
   }
 postgres/roles.sh: |
-  
+  . "${0%/*}/../postgres/passwords.sh"
+
   create_roles() {
     local created memberships
     list_owners >"$tmp/owners"
     list_grantees >"$tmp/grantees"
-    create_missing_roles >"$tmp/created"
-    if [ -s "$tmp/failure" ]; then exit 1; fi
+    list_usable_hashes "$home_db" >"$tmp/hashes"
+    { plan_roles_sql && create_roles_sql; } | sql "$home_db" -v mode="$mode" -v encoding="$dump_encoding" \
+      -v tmp="$tmp" -v step="$step" >"$tmp/created"
+    rm "$tmp/hashes"
+    if [ -s "$tmp/roles.needed" ]; then
+      cat "$tmp/roles.uncreated"
+      fail "The server lacks the roles $(enumerate <"$tmp/roles.needed"). Restore as a role with CREATEROLE, or run:" \
+        "$(fit_statements 300 <"$tmp/roles.uncreated")"
+    fi
     created=$(<"$tmp/created")
     memberships=$(<"$tmp/memberships")
     if [ -n "$memberships" ]; then
       warn "Existing roles lack memberships that they had at the backup. Grant those that are needed: $memberships."
     fi
-    if [ -n "$created" ]; then
-      echo "Created the roles $created."
-      warn "Roles were created without passwords. Run ALTER ROLE ... LOGIN PASSWORD for those that log in: $created."
-    fi
+    if [ -n "$created" ]; then note "The restore has created the roles $created."; fi
+    keep_superusers_objects
+    leave_to_user "$tmp/roles.logins" 'New roles cannot log in until you set their passwords:'
+    leave_to_user "$tmp/roles.uncreated" 'PGUSER has not created some roles of the Backup. To create them, run:'
+    leave_to_user "$tmp/roles.withheld" 'New roles lack privileges that they had. Run what they need:'
+  }
+
+  leave_to_user() { # FILE SENTENCE
+    local file=$1 sentence=$2
+    if [ ! -s "$file" ]; then return 0; fi
+    echo "$sentence" | cat - "$file"
+    warn "$sentence $(fit_statements 340 <"$file")"
+  }
+
+  keep_superusers_objects() {
+    local line is_refused
+    only_types 'EVENT TRIGGER|FOREIGN DATA WRAPPER' <"$tmp/all" | definitions dump |
+      sed -nE "/^ALTER (EVENT TRIGGER|FOREIGN DATA WRAPPER) $NAME OWNER TO /p" >"$tmp/list"
+    while IFS= read -r line; do
+      is_refused=$(sql "$home_db" -v owner="$(unmask <<<"${line##* }")" <<<"
+        SELECT NOT rolsuper AND current_setting('is_superuser')::bool
+        FROM pg_roles WHERE oid = to_regrole(rtrim(:'owner', ';'))")
+      if [ "$is_refused" = t ]; then printf '%s\n' "$line"; fi
+    done <"$tmp/list" >"$tmp/skipped"
+    unmask <"$tmp/skipped" >>"$tmp/roles.withheld"
   }
 
   list_owners() {
@@ -5993,12 +6155,13 @@ postgres/roles.sh: |
       { grep -oE "$NAME" || true; } | unmask
   }
 
-  create_missing_roles() {
-    sql "$home_db" -v mode="$mode" -v encoding="$dump_encoding" -v tmp="$tmp" <<'SQL'
+  plan_roles_sql() {
+    cat <<'SQL'
   \set owners `sort -u :'tmp'/owners`
   \set grantees `sort -u :'tmp'/grantees`
   \set record `cat :'tmp'/record`
-  SELECT rolsuper AS super FROM pg_roles WHERE rolname = current_user \gset
+  SELECT rolsuper AS super, rolsuper OR rolcreaterole AS can, :'step' = 'verify' AS trial
+  FROM pg_roles WHERE rolname = current_user \gset
   BEGIN;
   \encoding :encoding
   SELECT set_config('minutehand.owners', :'owners', true), set_config('minutehand.grantees', :'grantees', true)
@@ -6006,56 +6169,88 @@ postgres/roles.sh: |
   \encoding UTF8
 
   WITH named AS (
-    SELECT (parse_ident(n))[1] AS name, bool_or(kind = 'owners') AS owns
+    SELECT (parse_ident(n))[1] AS name, bool_or(kind = 'owners' AND (:'super' OR :'mode' = 'exact')) AS owns,
+      bool_or(kind = 'grantees' OR :'super' OR :'mode' = 'exact') AS needed
     FROM unnest(ARRAY['owners', 'grantees']) kind,
-      unnest(string_to_array(current_setting('minutehand.' || kind), E'\n')) n
-    WHERE kind = 'grantees' OR :'super' OR :'mode' = 'exact' GROUP BY 1),
-  recorded AS (SELECT r->>'name' AS name, r FROM jsonb_array_elements(:'record'::jsonb->'roles') r),
-  me AS (SELECT rolsuper OR rolcreaterole AS can FROM pg_roles WHERE rolname = current_user)
-  SELECT coalesce(jsonb_object_agg(name, coalesce(r, '{}') || jsonb_build_object('owns', owns)), '{}') AS missing,
-    coalesce(string_agg(quote_ident(name), ', ' ORDER BY name), '') AS names,
-    bool_or(NOT can) IS TRUE AS stuck
-  FROM named FULL JOIN recorded USING (name), me
-  WHERE name <> 'public' AND name NOT IN (SELECT rolname FROM pg_roles) AND (owns IS NOT NULL OR :'super'
-    OR (can AND :'mode' = 'exact' AND r @> '{"superuser":false,"replication":false,"bypassrls":false}')) \gset
+      unnest(string_to_array(current_setting('minutehand.' || kind), E'\n')) n GROUP BY 1),
+  recorded AS (SELECT r->>'name' AS name, r FROM jsonb_array_elements(:'record'::jsonb->'roles') r)
+  SELECT coalesce(jsonb_object_agg(name, coalesce(r, '{}') || jsonb_build_object('owns', owns, 'needed', needed,
+    'new', :'can' AND coalesce(needed, :'super' OR r @> '{"superuser":false,"replication":false,"bypassrls":false}'))),
+    '{}') AS missing
+  FROM named FULL JOIN recorded USING (name)
+  WHERE name <> 'public' AND name NOT IN (SELECT rolname FROM pg_roles) AND needed IS NOT FALSE \gset
+
+  WITH missing AS (SELECT name, r, (r->>'new')::bool AS is_new FROM jsonb_each(:'missing') m(name, r)),
+  plan(step, is_new, is_withheld, statement) AS (
+    SELECT 1, is_new, false, concat_ws(' ', format('CREATE ROLE %I', name),
+      CASE WHEN r->>'inherit' = 'false' THEN 'NOINHERIT' END,
+      CASE WHEN r->>'login' = 'true' AND :'trial' THEN 'LOGIN'
+        WHEN r->>'login' = 'true' AND NOT is_new THEN $$LOGIN PASSWORD '...'$$ END,
+      'CONNECTION LIMIT ' || nullif((r->>'limit')::int, -1), 'VALID UNTIL ' || quote_literal(r->>'until'))
+    FROM missing
+    UNION ALL
+    SELECT 2, is_new, true, format('ALTER ROLE %I %s', name, string_agg(upper(a), ' '))
+    FROM missing, unnest('{superuser,createrole,createdb,replication,bypassrls}'::text[]) a
+    WHERE r->>a = 'true' GROUP BY name, is_new
+    UNION ALL
+    SELECT 3, g.is_new IS NOT FALSE AND u.is_new IS NOT FALSE,
+      EXISTS (SELECT FROM pg_roles p WHERE pg_has_role(old.oid, p.oid, 'MEMBER') AND rolname <> 'pg_database_owner'
+        AND (rolname ~ '^pg_' OR rolsuper OR rolcreaterole OR rolcreatedb OR rolreplication OR rolbypassrls))
+      OR (:SERVER_VERSION_NUM >= 160000 AND pg_has_role(old.oid, 'MEMBER WITH ADMIN OPTION') IS FALSE),
+      format('GRANT %I TO %I', role, member) || CASE
+        WHEN :SERVER_VERSION_NUM >= 160000 AND inherit IS NOT NULL THEN
+          format(' WITH ADMIN %s, INHERIT %s, SET %s', (admin AND member <> current_user)::text, inherit::text, set::text)
+        WHEN admin THEN ' WITH ADMIN OPTION' ELSE '' END
+    FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text, admin bool, inherit bool, set bool)
+      LEFT JOIN missing g ON g.name = role LEFT JOIN missing u ON u.name = member
+      LEFT JOIN pg_roles old ON old.rolname = role
+    WHERE coalesce(g.name, u.name) IS NOT NULL
+      AND ARRAY[role, member] <@ array(SELECT rolname::text FROM pg_roles UNION SELECT name FROM missing)
+    UNION ALL
+    SELECT 4, is_new, false, format('ALTER ROLE %I SET %I TO %s', name, s[1], CASE
+      WHEN s[1] ~ '^search_path$|_libraries$|_tablespaces$' THEN (
+        SELECT coalesce(string_agg(quote_literal(btrim(item[1], '"')), ', '), quote_literal(''))
+        FROM regexp_matches(s[2], '"[^"]*"|[^, ]+', 'g') item)
+      ELSE quote_literal(s[2]) END)
+    FROM missing, jsonb_array_elements_text(r->'settings') t, regexp_match(t, '^(\w+)=(.*)') s)
+  SELECT coalesce(jsonb_agg(jsonb_build_object('statement', statement, 'fate', CASE WHEN NOT is_new THEN 'uncreated'
+    WHEN is_withheld AND NOT :'trial' THEN 'withheld' ELSE 'run' END) ORDER BY step, statement), '[]') AS plan
+  FROM plan \gset
+  SQL
+  }
+
+  create_roles_sql() {
+    cat <<'SQL'
+  SELECT format('jsonb_to_recordset(%L) p(statement text, fate text)', :'plan') AS statements \gset
+  SELECT statement || ';' FROM :statements WHERE fate = 'uncreated' \g :tmp/roles.uncreated
+  SELECT statement || ';' FROM :statements WHERE fate = 'withheld' \g :tmp/roles.withheld
+  SELECT quote_ident(name) FROM jsonb_each(:'missing') m(name, r) WHERE r @> '{"needed":true,"new":false}' ORDER BY 1
+  \g :tmp/roles.needed
+  SELECT jsonb_path_exists(:'missing', '$.* ? (@.needed == true && @.new == false)') AS stuck \gset
   \if :stuck
-    SELECT format('The server lacks the roles %s. Create them, or restore as a role with CREATEROLE.', :'names')
-    \g :tmp/failure
     \quit
   \endif
-
-  SELECT concat_ws(' ', format('CREATE ROLE %I', name),
-    'CONNECTION LIMIT ' || (r->>'limit')::int,
-    'VALID UNTIL ' || quote_literal(r->>'until'),
-    (SELECT string_agg(CASE r->>a WHEN 'true' THEN a WHEN 'false' THEN 'no' || a END, ' ')
-      FROM unnest('{superuser,inherit,createrole,createdb,login,replication,bypassrls}'::text[]) a))
-  FROM jsonb_each(:'missing') m(name, r) \gexec
-
-  -- The memberships that involve a new role.
-  SELECT format('GRANT %I TO %I', role, member) || CASE
-    WHEN :SERVER_VERSION_NUM >= 160000 AND inherit IS NOT NULL THEN
-      format(' WITH ADMIN %s, INHERIT %s, SET %s', (admin AND member <> current_user)::text, inherit::text, set::text)
-    WHEN admin THEN ' WITH ADMIN OPTION' ELSE '' END
-  FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text, admin bool, inherit bool, set bool)
-  WHERE :'missing'::jsonb ?| ARRAY[role, member] AND ARRAY[role, member] <@ array(SELECT rolname::text FROM pg_roles)
-  \gexec
-
-  -- Only a member of a role can give objects to it.
-  SELECT format('GRANT %I TO CURRENT_USER', name)
-    || CASE WHEN :SERVER_VERSION_NUM >= 160000 THEN ' WITH INHERIT true, SET true' ELSE '' END
-  FROM jsonb_each(:'missing') m(name, r) WHERE r->>'owns' = 'true' AND NOT pg_has_role(name, 'USAGE') \gexec
-
-  SELECT format('ALTER ROLE %I SET %I TO %s', name, s[1], CASE
-    WHEN s[1] ~ '^search_path$|_libraries$|_tablespaces$' THEN (
-      SELECT coalesce(string_agg(quote_literal(btrim(item[1], '"')), ', '), quote_literal(''))
-      FROM regexp_matches(s[2], '"[^"]*"|[^, ]+', 'g') item)
-    ELSE quote_literal(s[2]) END)
-  FROM jsonb_each(:'missing') m(name, r), jsonb_array_elements_text(r->'settings') t, regexp_match(t, '^(\w+)=(.*)') s
-  \gexec
 
   SELECT string_agg(format('%I in %I', member, role), ', ')
   FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text)
   WHERE NOT pg_has_role(to_regrole(quote_ident(member)), to_regrole(quote_ident(role)), 'MEMBER') \g :tmp/memberships
+
+  SELECT statement FROM :statements WHERE fate = 'run' \gexec
+
+  -- Only a member of a role can give objects to it.
+  SELECT format('GRANT %I TO CURRENT_USER', name)
+    || CASE WHEN :SERVER_VERSION_NUM >= 160000 THEN ' WITH INHERIT true, SET true' ELSE '' END
+  FROM jsonb_each(:'missing') m(name, r) JOIN pg_roles ON rolname = name
+  WHERE r->>'owns' = 'true' AND NOT pg_has_role(oid, 'USAGE') \gexec
+
+  SELECT coalesce(string_agg(quote_ident(name), ', ' ORDER BY name), '') AS names,
+    coalesce(array_agg(name) FILTER (WHERE r->>'login' IS DISTINCT FROM 'false'), '{}') AS logins
+  FROM jsonb_each(:'missing') m(name, r) WHERE r->>'new' = 'true' \gset
+  SQL
+    set_passwords_sql
+    cat <<'SQL'
+  SELECT format($$ALTER ROLE %I LOGIN PASSWORD '...';$$, rolname) FROM pg_roles
+  WHERE rolname = ANY(:'logins') AND NOT rolcanlogin ORDER BY 1 \g :tmp/roles.logins
   \echo -n :names
   COMMIT;
   SQL
@@ -7046,16 +7241,23 @@ postgres/test-server.sh: |
     done
   }
 
+  locks_per_process() {
+    local table locks processes
+    table=$(sed -nE 's/.*"lockTable": ([0-9]+).*/\1/p' "$tmp/record")
+    locks=$(sed -nE 's/.*"locks": ([0-9]+).*/\1/p' "$tmp/record")
+    processes=$((109 + $(postgres -C autovacuum_worker_slots 2>/dev/null || echo 3)))
+    echo $((table ? (table + processes - 1) / processes : ${locks:-6400} / 100))
+  }
+
   configure_test_server() {
     local locks
-    locks=$(sed -nE 's/.*"locks": ([0-9]+).*/\1/p' "$tmp/record")
-    locks=${locks:-6400}
-    if ((locks < 1000)); then locks=1000; fi
+    locks=$(locks_per_process)
+    if ((locks < 10)); then locks=10; fi
     cat >>"$PGDATA/postgresql.conf" <<CONF
   listen_addresses = ''
   unix_socket_directories = '$PGHOST'
   max_connections = 100
-  max_locks_per_transaction = $((locks / 100))
+  max_locks_per_transaction = $locks
   dynamic_shared_memory_type = mmap
   huge_pages = off
   fsync = off

@@ -23,7 +23,9 @@ image_advice() { # VERSION
 privilege_advice() { # ERROR
   local error=$1 user=${PGUSER:-USER}
   printf 'Grant that privilege, or use another PGUSER'
-  if [[ $step = dump && $error =~ denied\ for\ (schema|table|sequence) ]]; then
+  if [ -s "$tmp/roles.withheld" ]; then
+    printf ". If a new role lacks it, first create that role with the privileges in the pod's log"
+  elif [[ $step = dump && $error =~ denied\ for\ (schema|table|sequence) ]]; then
     printf '. GRANT pg_read_all_data TO "%s" lets it read all tables of the server' "${user//\"/\"\"}"
   fi
 }

@@ -1,7 +1,8 @@
 # shellcheck shell=bash
 # Refuses a restore that would break replication, and warns about what a restore does not bring back.
 #
-# Reads what read_dump and connect leave. Leaves warnings, and $tmp/readers. It changes nothing on the server.
+# Reads what read_dump and connect leave. Leaves warnings, $tmp/readers and $tmp/mappings. It changes nothing on the
+# server.
 
 check_restore() {
   check_index_memory
@@ -13,6 +14,7 @@ check_restore() {
   check_timescale
   check_exclusions
   warn_about_standby_backup
+  if grep -q '"hiddenMappings": "F' "$tmp/record"; then read_record "$home_db" hiddenMappings; fi >"$tmp/mappings"
   forget_errors
 }
 
@@ -43,6 +45,14 @@ warn_about_standby_backup() {
     time=$(read_record "$home_db" standby,dataTime)
     warn "The backup was taken from a standby that was behind. Its data is from $time."
   fi
+}
+
+# A restore in place keeps the mappings of another role's server.
+warn_about_hidden_mappings() {
+  if [ ! -s "$tmp/mappings" ]; then return 0; fi
+  if [[ $method = in-place && -z $(only_types 'USER MAPPING' <"$tmp/own") ]]; then return 0; fi
+  warn 'The backup could not read the options of some user mappings, which now have no user or password.' \
+    "Set them with ALTER USER MAPPING: $(<"$tmp/mappings")."
 }
 
 # Lists the roles that can log in and read a table. The owner of an empty database counts as one.

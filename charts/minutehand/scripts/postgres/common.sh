@@ -5,6 +5,7 @@
 # Leaves only their definitions.
 . "${0%/*}/../shared/connection.sh"
 . "${0%/*}/../shared/contents.sh"
+. "${0%/*}/../shared/accounts.sh"
 . "${0%/*}/../postgres/step.sh"
 . "${0%/*}/../postgres/cause.sh"
 . "${0%/*}/../postgres/session.sh"

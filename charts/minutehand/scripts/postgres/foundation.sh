@@ -43,14 +43,16 @@ SQL
 }
 
 # A dump does not name the owner or the version of an extension, but the record does. An error is ignored here, because
-# the dump's own CREATE EXTENSION IF NOT EXISTS follows.
+# the dump's own CREATE EXTENSION IF NOT EXISTS follows. PGUSER tries too, because the owner may be no superuser now.
 recorded_extensions_sql() {
   cat <<'SQL'
-DO $do$ DECLARE e jsonb; BEGIN
-  FOR e IN SELECT jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') LOOP
+DO $do$ DECLARE e jsonb; creator text; BEGIN
+  FOR e, creator IN SELECT x, unnest(ARRAY[x->>'owner', 'none'])
+    FROM jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') x
+  LOOP
     BEGIN
       EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I %s; RESET ROLE',
-        e->>'owner', e->>'name', e->>'schema',
+        creator, e->>'name', e->>'schema',
         (SELECT format('VERSION %L', version) FROM pg_available_extension_versions
           WHERE name = e->>'name' AND version = e->>'version'));
     EXCEPTION WHEN OTHERS THEN NULL; END;

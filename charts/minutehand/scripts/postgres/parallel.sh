@@ -5,10 +5,10 @@
 # Leaves $tmp/remaining without the entries that it has loaded.
 
 # pg_restore cannot check its server, but only the recorded one and its read-only standbys have the scratch database.
-# It would fail on a standby, and on a server that is older than itself.
+# It would fail on a standby, and on a server that is older than itself. It also cannot skip a change of owner.
 can_load_directly() { # DATABASE
   local database=$1 client server
-  if [ -e "$tmp/balanced" ]; then return 1; fi
+  if [ -e "$tmp/balanced" ] || grep -q '^ALTER FOREIGN' "$tmp/skipped"; then return 1; fi
   client=$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
   server=$(sql "$database" <<<'SHOW server_version_num') || return
   [ "$client" -le $((server / 10000)) ]

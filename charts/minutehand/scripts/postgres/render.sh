@@ -2,7 +2,7 @@
 # Turns a list of an archive's entries into input for psql. Only psql can put several parts of an archive and other
 # statements into one transaction. The functions print, and never connect.
 #
-# Reads a list or definitions on standard input, as archive.sh describes them. Leaves nothing.
+# Reads a list or definitions on standard input, as archive.sh describes them, and $tmp/skipped. Leaves nothing.
 
 # Marks the database's name in definitions. The statement gets the value of psql's variable db.
 DB=$'\001d'
@@ -54,7 +54,7 @@ render() { # [in-transaction]
   split_list "$parts" || return
   for part in "$parts"/*; do
     case $part:$place in
-      *.SQL:*) definitions dump | with_index_memory | as_psql_input ;;
+      *.SQL:*) definitions dump | without_lines "$tmp/skipped" | with_index_memory | as_psql_input ;;
       # pg_restore gives large objects their own transaction, whose COMMIT would commit half of the restore.
       *.BLOBS:in-transaction) archive_sql dump | sed -E '/^(BEGIN|COMMIT);$/d' ;;
       *) archive_sql dump ;;

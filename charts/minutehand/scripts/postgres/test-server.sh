@@ -61,19 +61,28 @@ compile_locales() {
   done
 }
 
+# This server has 100 connections, 8 workers, and autovacuum's launcher and workers. Older records count only the
+# connections of the real server.
+locks_per_process() {
+  local table locks processes
+  table=$(sed -nE 's/.*"lockTable": ([0-9]+).*/\1/p' "$tmp/record")
+  locks=$(sed -nE 's/.*"locks": ([0-9]+).*/\1/p' "$tmp/record")
+  processes=$((109 + $(postgres -C autovacuum_worker_slots 2>/dev/null || echo 3)))
+  echo $((table ? (table + processes - 1) / processes : ${locks:-6400} / 100))
+}
+
 # The lock table is about as large as the real server's, so a restore that would overflow it there fails here.
 # Shared memory is in files, because /dev/shm has 64 MB in a pod.
 # With the minimal level, new tables and indexes are not written to the log too.
 configure_test_server() {
   local locks
-  locks=$(sed -nE 's/.*"locks": ([0-9]+).*/\1/p' "$tmp/record")
-  locks=${locks:-6400}
-  if ((locks < 1000)); then locks=1000; fi
+  locks=$(locks_per_process)
+  if ((locks < 10)); then locks=10; fi
   cat >>"$PGDATA/postgresql.conf" <<CONF
 listen_addresses = ''
 unix_socket_directories = '$PGHOST'
 max_connections = 100
-max_locks_per_transaction = $((locks / 100))
+max_locks_per_transaction = $locks
 dynamic_shared_memory_type = mmap
 huge_pages = off
 fsync = off
