@@ -13,6 +13,12 @@ import {
   PASSWORD,
   startServer,
 } from '#test/system/strategies/contract/mysql-server.ts';
+import {
+  besideWriter,
+  expectOneMoment,
+  VISITS,
+  VISITS_STATE,
+} from '#test/system/strategies/contract/mysql-values.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { findPostgres, startPostgres } from '#test/system/strategies/postgres-server.ts';
 import { CLAIM, databaseWorkload, guideCommands, PLAN, VALUES } from './guide.ts';
@@ -41,11 +47,21 @@ async function postgres() {
 }
 
 async function mysql(resources, format) {
-  const server = await startServer(format, await imagePath(format, await resources.directory()), resources);
-  await server.sql('CREATE DATABASE app');
+  const path = await imagePath(format, await resources.directory());
+  const server = await startServer(format, path, resources, [], 'Europe/Berlin');
+  await server.sql('CREATE DATABASE app COLLATE utf8mb4_bin');
+  const sql = (text) => server.sql(text, 'app');
+  await sql(VISITS);
+  /** The writer's tables have no fixed contents. */
+  const state = async () => {
+    const tables = (await sql('SHOW TABLES')).split('\n').filter((name) => !/^(track|vehicle)$/.test(name));
+    const checks = tables.map((name) => `SHOW CREATE TABLE \`${name}\`; CHECKSUM TABLE \`${name}\`;`);
+    // MySQL spells out the character set of a column that was created with a collation.
+    return (await sql(checks.join('') + VISITS_STATE)).replaceAll(/ CHARACTER SET \w+(?= COLLATE)/g, '');
+  };
   const client = { PATH: server.path, DB_HOST: '127.0.0.1', DB_PORT: server.port, MYSQL_PWD: PASSWORD };
   const lose = () => server.sql('DROP DATABASE app');
-  return { ...server, client, lose, variable: 'MYSQL_ROOT_PASSWORD', sql: (text) => server.sql(text, 'app') };
+  return { ...server, client, lose, variable: 'MYSQL_ROOT_PASSWORD', sql, state, hasWriter: true };
 }
 
 async function sqlite({ directory }) {
@@ -147,11 +163,12 @@ async function define() {
     'with the class %s backs up, tests and restores exactly, runs a refused restore once, and loads a download',
     async (name, file, start) => {
       const database = await start(resources, name);
-      const { sql, state } = database;
+      const { sql, state, hasWriter } = database;
       if (APPLICATIONS) await sql(readFileSync(join(APPLICATIONS, file), 'utf8'));
       await sql(MARKER);
       const original = await state();
-      const { backup, run, restores, failRestore } = await backUp(name, database);
+      const take = () => backUp(name, database);
+      const { backup, run, restores, failRestore } = await (hasWriter ? besideWriter(sql, take) : take());
       expect([backup.verification.result, backup.warnings, backup.contents.databases.length]).toEqual([
         'Passed',
         undefined,
@@ -160,6 +177,7 @@ async function define() {
       await sql('DELETE FROM marker; CREATE TABLE later (id int);');
       await run(`restore backup/${backup.name} --yes --without-undo`);
       expect(await state()).toEqual(original);
+      if (hasWriter) await expectOneMoment(sql);
       expect((await restores()).map(({ status }) => status.phase)).toEqual(['Succeeded']);
       expect(await failRestore('--parameter capacity=1k')).toEqual(failedOnce('The restore needs '));
 

@@ -9,6 +9,8 @@
 OWN=minutehand_restore
 # A database has this view while it is half restored. Its column `script` has the SQL that puts the old contents back.
 JOURNAL=minutehand_restore
+# A dump loads some rows into this table first.
+STAGING=${OWN}_rows
 
 # Parts of queries: the tables and views of the session's database, and the condition for the restore's own.
 TABLES='FROM information_schema.tables WHERE table_schema = database()'

@@ -129,12 +129,6 @@ describeWith(['mariadbd', 'mariadb-dump', 'helm'], 'MariaDB', async () => {
     succeeds(await site.verify(`SELECT ${column} = 'kept' FROM shop.people`));
   });
 
-  test('a FLOAT column, which the dump rounds, is named in the record', async () => {
-    const { site } = await given('CREATE TABLE places (latitude float)');
-    succeeds(await site.take());
-    expect(site.newest().contents.unchecked).toEqual([expect.stringContaining('shop.places.latitude')]);
-  });
-
   test('a table that is versioned by transaction has its history recorded as missing', async () => {
     const { site } =
       await given(`CREATE TABLE exact (n int, s bigint unsigned AS ROW START, e bigint unsigned AS ROW END,
@@ -153,8 +147,8 @@ describeWith(['mariadbd', 'mariadb-dump', 'helm'], 'MariaDB', async () => {
   });
 
   test.each([
-    [{ databases: 'shop,gone' }, "Unknown database 'gone'"],
-    [{ databases: '--version' }, "Unknown database '--version'"],
+    [{ databases: 'gone,lost' }, 'The server has no database gone'],
+    [{ databases: '--version' }, 'The server has no database --version'],
     [{ passwordKey: 'port' }, 'The login is from Secret db'],
   ])('the parameters %j fail the backup with "%s"', async (parameters, message) => {
     const shop = await given();

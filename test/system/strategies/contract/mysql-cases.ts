@@ -1,4 +1,9 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { beforeAll, expect, test } from 'vitest';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
+import { undoName } from '#backups/restore/undo-backup.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { IS_LONG } from '#test/support/test-length.ts';
 import { suiteResources } from '#test/system/strategies/pods.ts';
@@ -6,6 +11,7 @@ import { describeContract, documentedCommands, ROLES, type Role } from './contra
 import { asCancellation } from './gate.ts';
 import { mysqlEngine, prepareShop, putBack, requireKeys, WIDE_TABLE } from './mysql-engine.ts';
 import { type Format, imagePath, PASSWORD, type Server, startServer } from './mysql-server.ts';
+import { VISITS, VISITS_STATE } from './mysql-values.ts';
 import { ChartSite, type Setup } from './site.ts';
 
 export const APP: Role = "the application's user";
@@ -52,7 +58,47 @@ export async function describeMysql(format: Format) {
     };
   }
 
+  test('outside UTC, FLOAT values, generated dates, their index and an impossible date restore exactly', async () => {
+    const shop = await given('', APP);
+    await shop.set('time_zone', "'+01:00'");
+    await shop.sql(VISITS);
+    const original = await shop.sql(VISITS_STATE);
+    await shop.backUp();
+    await shop.restoresExactly();
+    expect(await shop.sql(VISITS_STATE)).toBe(original);
+  });
+
   if (!IS_LONG) return given;
+
+  test('a named database that is gone is recorded as missing, and the Backup has the others', async () => {
+    const shop = await given();
+    await shop.use({ parameters: { databases: 'shop, gone\n' } });
+    await shop.backUp();
+    expect(shop.site.newest().contents).toMatchObject({
+      databases: ['shop'],
+      missing: [expect.stringContaining('no database gone')],
+    });
+    expect((await shop.site.health()).state).toBe('failing');
+  });
+
+  test('after a kill, an undo Backup has the writes since, and says that the database was half restored', async () => {
+    const shop = await given('', APP);
+    await shop.backUp();
+    await engine.interrupt(shop, (kill) =>
+      shop.use(shop.setup).then(() => shop.site.restoreNewest({}, kill)),
+    );
+    await shop.use({});
+    await shop.sql("INSERT INTO customers (id, name) VALUES (9, 'since')");
+    const { apiVersion, kind, metadata, spec } = shop.site.first('BackupJob');
+    const name = undoName('db', shop.site.now);
+    const annotations = { 'minutehand.dev/manual': 'true' };
+    shop.site.put({ apiVersion, kind, metadata: { name, namespace: metadata.namespace, annotations }, spec });
+    await shop.site.work();
+    const undo = restorePointOf(shop.site.backups().find((one) => one.metadata.name === name));
+    expect(undo.contents.missing).toEqual([expect.stringContaining('half restored')]);
+    const artifact = join(shop.site.storage, undo.uri.replace('pvc://backups/', ''));
+    expect(gunzipSync(readFileSync(artifact)).includes("(9,'since'")).toBe(true);
+  });
 
   test('a table that strict mode rejects passes its test, survives a failed restore and restores exactly', async () => {
     const shop = await given(WIDE_TABLE, format === 'mariadb' ? APP : undefined);

@@ -77,7 +77,7 @@ export async function prepareShop(server: Server, role: Role) {
         ALTER DATABASE COLLATE utf8mb4_bin; CREATE PROCEDURE later() DO 0`),
     environment: () => ({ DB_HOST: '127.0.0.1', DB_PORT: port, DB_USER: user, MYSQL_PWD: PASSWORD }),
     /** Sets a global variable until the test ends. */
-    async set(name: string, value: number) {
+    async set(name: string, value: number | string) {
       await server.sql(`SET GLOBAL ${name} = ${value}`);
       onTestFinished(async () => void (await server.sql(`SET GLOBAL ${name} = DEFAULT`)));
     },

@@ -20,6 +20,12 @@ describeWith([...MISSING_MYSQL, 'mariadb-dump', 'helm'], 'MySQL', async () => {
     await shop.restoresExactly();
   });
 
+  test("a Backup by the application's user identifies the data directory", async () => {
+    const shop = await given('', APP);
+    await shop.backUp();
+    expect(shop.site.newest().contents.identity).toMatch(/^\d+$/);
+  });
+
   test('the class mariadb names the class mysql, and restores generated columns exactly', async () => {
     const shop =
       await given(`CREATE TABLE labels (before_it text AS (concat(name, ',')), name text, after_it text AS (upper(name)) STORED);
