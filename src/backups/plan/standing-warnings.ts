@@ -1,7 +1,7 @@
 /** Removes those warnings of a Plan's newest Backup for which there is better evidence. */
 
 import type { ReadyBackup } from '#backups/api/plan-backups.ts';
-import type { Verification } from '#backups/plan/standing-warnings.ts';
+import type { Verification } from '#core/kind/restore-evidence.ts';
 
 /** `passphraseWarning` replaces this one, and ends when the passphrase is put back. */
 const OLD_PASSPHRASE = /The passphrase does not decrypt .*? PASSPHRASE_OLD\./;
