@@ -30,7 +30,6 @@ import { apiVersionOf } from '#core/object/resource.ts';
 import { textAt, textMember } from '#core/object/value-at.ts';
 import { runAnnotations } from '#core/run/marks.ts';
 import { listed } from '#core/text/plural.ts';
-import { shell } from '#core/text/shell-quote.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { HOUR } from '#core/time/units.ts';
 import type { Undo } from './document.ts';
@@ -170,11 +169,6 @@ async function awaitOtherBackups(
 /** Throws unless the BackupJob has left a Ready Backup. */
 async function backupOf(session: Session, job: KubeObject): Promise<RestorePoint> {
   const { name, namespace } = keyOf(job);
-  if (isOpenOrder(job)) {
-    const cause = session.ports.isStopped() ? 'the command was interrupted' : 'the time of --wait is up';
-    const cancel = shell`kubectl delete backupjob ${name} -n ${namespace}`;
-    throw rejected(`${cause}, and BackupJob ${name} is not finished; wait for it, or run ${cancel}`);
-  }
   if (orderPhase(job) === 'failed')
     throw rejected(`BackupJob ${name} failed: ${textMember(job.status, 'message') ?? 'it gives no cause'}`);
   const read = await lookUp(session, {
@@ -254,6 +248,7 @@ export async function backUpTarget(
   if (options.dryRun !== undefined) return { undo: { state: 'planned' } };
 
   const [job = created] = await awaitBackupJobs(session, [created], options);
+  if (isOpenOrder(job)) return { undo: { state: 'unfinished', backup: job.metadata.name } };
   const isEmpty = readyReasonOf(job) === NO_DATABASE;
   // Its failed Job would otherwise stay for days, and raise the cluster's own alerts.
   if (isEmpty) await store.delete(BACKUP_JOB, keyOf(job), preconditionOf(job));

@@ -114,6 +114,7 @@ type Flags = CommonFlags & {
   readonly wait?: number | undefined;
   readonly name?: string | undefined;
   readonly parameter?: ParameterList | undefined;
+  readonly lost?: boolean;
   readonly 'despite-running'?: boolean;
   readonly 'backup-first'?: boolean;
   readonly 'without-undo'?: boolean;
@@ -174,11 +175,20 @@ function withoutBackupLines(
   typedTarget: string | undefined,
 ): readonly string[] {
   const { undo, backup, namespace, target } = row;
+  const name = `${target?.kind} ${namespace}/${target?.name}`;
+  const repeat = (...more: string[]): string =>
+    followUp([...repeatWords(backup?.name, flags, typedTarget), ...more], { ...flags, namespace });
+  if (undo?.state === 'unfinished') {
+    const checks = (['lost', 'backup-first'] as const).filter((one) => flags[one]).map((one) => `--${one}`);
+    return [
+      `${name} was not restored, because the wait for its undo Backup has ended. That backup continues.`,
+      `When it has finished, restore again: ${repeat(...checks)}`,
+    ];
+  }
   if (undo?.state !== 'failed') return [];
-  const words = [...repeatWords(backup?.name, flags, typedTarget), '--without-undo'];
   return [
-    `${target?.kind} ${namespace}/${target?.name} was not restored, because it could not be backed up.`,
-    `To restore it without an undo: ${followUp(words, { ...flags, namespace })}`,
+    `${name} was not restored, because it could not be backed up.`,
+    `To restore it without an undo: ${repeat('--without-undo')}`,
   ];
 }
 

@@ -185,12 +185,18 @@ test.concurrent("if the class now names only a missing database, the Backup's ow
 test.concurrent.each([
   ['an interruption', '', true],
   ['a timeout', ' --wait 1s', false],
-])('%s during the backup restores nothing', async (_title, flags, stops) => {
+])('%s during the backup restores nothing, and prints the command again', async (_title, flags, stops) => {
   const site = await withBackup();
   const isStopped = () => stops && site.undoJobs().length > 0;
-  const { code, stderr } = await site.command(FIRST + flags, { isStopped }, async () => {});
+  const { code, stdout, stderr } = await site.command(FIRST + flags, { isStopped }, async () => {});
   await site.work();
   expect([code, stderr, site.restoredBackups()]).toEqual([1, expect.stringContaining('is not finished'), []]);
+  expect(stdout).not.toMatch(/could not be backed up|--without-undo/);
+  const printed = /restore again: minutehand restore (.*) -n shop/.exec(stdout)[1];
+  expect(printed).toBe(`backup/nightly-1-manual${flags.replace('wait ', 'wait=')}`);
+  await site.command(`${printed.replace('1s', '1m')} --yes`);
+  await site.work();
+  expect([site.undoJobs().length, site.restoredBackups()]).toEqual([2, ['nightly-1-manual']]);
 });
 
 test.concurrent.each([
