@@ -49,7 +49,7 @@ export function isBeingChecked({ storageCheck }: StorageState): boolean {
 
 const LOSS_TEXTS: Readonly<Record<ArtifactState, string | undefined>> = {
   Present: undefined,
-  Missing: 'its artifact is missing from the storage',
+  Missing: 'its artifact is missing from the storage, but a versioned bucket may still have it',
   Changed: 'its artifact has changed in the storage',
   Undecryptable: 'its passphrase is not in the encryption Secret',
 };

@@ -6,11 +6,13 @@ import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { createServer, request } from 'node:http';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { execa } from 'execa';
 import { afterAll, describe, expect, test } from 'vitest';
 import { readBackupStorage } from '#source/backup-storage.ts';
 import { runContainers } from '#test/cluster/backups/container.ts';
 import { PATH } from '#test/cluster/backups/services.ts';
+import { blocksOf, sectionOf } from '#test/cluster/readme/blocks.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
 import { podOf } from './pod-of.ts';
@@ -22,6 +24,7 @@ const PREFIX = 'production/shop/';
 const POLICY = /```json\n(.*?)```/s
   .exec(readFileSync('docs/guides/tenants.md', 'utf8'))[1]
   .replaceAll(':::backups', ':::*');
+const [LOCK, RECOVER] = blocksOf(sectionOf(readFileSync('docs/backups/storage.md', 'utf8'), 'Object Lock'));
 /** rclone changes its method at 200 and 256 MiB. These settings lower the limits. */
 const UPLOADS = [
   { upload: 'one request', lines: 10, parts: /^\w+$/, settings: {} },
@@ -73,6 +76,9 @@ describeWith(['minio', 'mc', 'rclone', 'busybox'], 'S3 servers', async () => {
   await mc('admin policy create local shop policy.json');
   await mc('admin user add local shop shop-secret');
   await mc('admin policy attach local shop --user shop');
+  const asInManual = ({ text }, more = {}) =>
+    execa('sh', ['-ec', text], { env: { ...env, ...more }, extendEnv: false, cwd: home });
+  await asInManual(LOCK);
 
   describe.each([
     { server: 'a bucket that KMS encrypts', bucket: 'kms', provider: 'Minio', port },
@@ -82,6 +88,7 @@ describeWith(['minio', 'mc', 'rclone', 'busybox'], 'S3 servers', async () => {
       provider: 'Ceph',
       port: await startOldCeph(port),
     },
+    { server: 'a bucket with Object Lock', bucket: 'backups', provider: 'Minio', port },
   ])('on $server', ({ bucket, provider, port }) => {
     const secret = {
       RCLONE_S3_PROVIDER: provider,
@@ -161,6 +168,29 @@ describeWith(['minio', 'mc', 'rclone', 'busybox'], 'S3 servers', async () => {
       expect(await old.run('restoreTemplate')).toMatchObject({ exitCode: 0, output: 'owners' });
     });
 
+    if (bucket === 'backups')
+      test("the manual's commands bring back a deleted and an overwritten Backup", async () => {
+        const secrets = { 'backup-encryption': { PASSPHRASE: 'open sesame' } };
+        const [deleted, overwritten] = [
+          await newBackup({ secrets }).store(),
+          await newBackup({ secrets }).store(),
+        ];
+        await setTimeout(1000);
+        const TIME = `${new Date().toISOString().slice(0, 19)}Z`;
+        await setTimeout(1000);
+        expect(await deleted.remove(overwritten.line('listing'))).toMatchObject({ exitCode: 0 });
+        await mc(`cp policy.json ${overwritten.path}`);
+        await expect(mc(`rm --versions --force ${deleted.path}`)).rejects.toThrow(/WORM/);
+        expect((await deleted.run('restoreTemplate')).message).toContain(
+          'A versioned bucket may still have it',
+        );
+        expect(await overwritten.run('restoreTemplate')).toMatchObject({ exitCode: 1 });
+
+        await asInManual(RECOVER, { TIME });
+        for (const backup of [deleted, overwritten])
+          expect(await backup.run('restoreTemplate')).toMatchObject({ exitCode: 0, output: 'owners' });
+      });
+
     test('an upload outside the prefix is denied', async () => {
       expect(await newBackup({ Namespace: 'other' }).run('template')).toMatchObject({
         exitCode: 1,
@@ -174,7 +204,7 @@ describeWith(['minio', 'mc', 'rclone', 'busybox'], 'S3 servers', async () => {
       await writeFile(join(home, 'a.rdb'), 'dump');
       await mc(`cp a.rdb a.rdb.json local/${bucket}/${PREFIX}`);
       const etag = await etagOf(`local/${bucket}/${PREFIX}a.rdb.json`);
-      expect(etag === createHash('md5').update(record).digest('hex')).toBe(bucket === 'plain');
+      expect(etag === createHash('md5').update(record).digest('hex')).toBe(bucket !== 'kms');
       const files = await readBackupStorage(`:s3:${bucket}/${PREFIX}`, secret, {
         cwd: home,
         env: { PATH, HOME: home },

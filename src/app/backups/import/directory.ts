@@ -56,7 +56,12 @@ export function artifactsIn(
   const byUri = new Map(storedBackups(files, destinations, now).map((one) => [one.uri, one]));
   for (const { uri = '' } of backups)
     if (artifactDirectory(uri) === destinations[0]?.directory && !files.has(artifactFile(uri)))
-      byUri.set(uri, { uri, state: 'no-artifact', message: 'the Backup cannot be restored; delete it' });
+      byUri.set(uri, {
+        uri,
+        state: 'no-artifact',
+        message:
+          'its files are gone, but a versioned bucket may still have them; otherwise delete the Backup',
+      });
   const byFile = Map.groupBy(backups, ({ uri }) => artifactFile(uri));
   return [...byUri.values()].map((stored) => {
     const namesakes = byFile.get(artifactFile(stored.uri)) ?? [];
