@@ -13,6 +13,7 @@ for (const release of testedReleases('0.11.0'))
 
     test.each([
       ['the queues have drained again', { queued: 0, purged: 100_000 }, 'healthy'],
+      ['they have drained, and the file was vacuumed', { queued: 0 }, 'healthy'],
       ['the other tables are empty too', { queued: 0, lasting: 0, purged: 100_000 }, 'failing'],
     ])('if %s, the Plan is $2', async (_, rows, state) => {
       const { setup, fill } = await prepareQueues(directory);

@@ -18,34 +18,57 @@ import { parseTally, type Tally, talliesOf, tallyText } from './tallies.ts';
 /** One day more than a week, so that a weekly clean-up is always within it. */
 export const FLOOR_SECONDS = 8 * DAY;
 
-/** Texts such as `2027-03-01T03:00:20Z shop=3x5 40x1`. */
+/** Texts such as `2027-03-01T03:00:20Z shop=3x5 40x1`, or `2027-03-01T03:00:20Z liveBytes:5200` for an amount. */
 export const StoredFloors = z.array(z.string());
 
 interface LowPoint {
   readonly at: Instant;
+  /** The name of a database, or of an amount. */
   readonly database: string;
+  /** An amount has one item. */
   readonly tally: Tally;
+  readonly isAmount?: boolean;
 }
 
 function parseLowPoint(text: string): LowPoint | undefined {
   const space = text.indexOf(' ');
   const at = parseInstant(text.slice(0, space));
+  if (at === undefined) return undefined;
+  const [, name, amount] = /^(\w+):(\d+)$/.exec(text.slice(space + 1)) ?? [];
+  if (name !== undefined) return { at, database: name, tally: [Number(amount)], isAmount: true };
   const [database, tally] = parseTally(text.slice(space + 1)) ?? [];
-  return at !== undefined && database !== undefined && tally ? { at, database, tally } : undefined;
+  return database !== undefined && tally ? { at, database, tally } : undefined;
+}
+
+function lowPointText({ at, database, tally, isAmount }: LowPoint): string {
+  return `${formatInstant(at)} ${isAmount ? `${database}:${tally[0]}` : tallyText(database, tally)}`;
+}
+
+/** The numbers that have a floor, besides the rows. */
+function amountsOf({ contents }: RestorePoint): Readonly<Record<string, number | undefined>> {
+  return { liveBytes: contents?.liveBytes };
+}
+
+/** The annotation's texts. Each reader skips those that are not in its form. */
+export function storedFloorTexts({ object }: RestorePoint): readonly string[] {
+  const text = object.metadata.annotations?.[FLOORS_ANNOTATION];
+  return text === undefined ? [] : (StoredFloors.safeParse(parseJson(text)).data ?? []);
 }
 
 const parsed = new WeakMap<ReadyBackup, readonly LowPoint[]>();
 
 function storedLowPoints(backup: ReadyBackup): readonly LowPoint[] {
-  return parsed.getOrInsertComputed(backup, () => {
-    const text = backup.object.metadata.annotations?.[FLOORS_ANNOTATION];
-    const texts = text === undefined ? [] : (StoredFloors.safeParse(parseJson(text)).data ?? []);
-    return texts.flatMap((one) => parseLowPoint(one) ?? []);
-  });
+  return parsed.getOrInsertComputed(backup, () =>
+    storedFloorTexts(backup).flatMap((one) => parseLowPoint(one) ?? []),
+  );
 }
 
 function ownLowPoints(backup: ReadyBackup): readonly LowPoint[] {
-  return Array.from(talliesOf(backup), ([database, tally]) => ({ at: backup.takenAt, database, tally }));
+  const at = backup.takenAt;
+  const amounts = Object.entries(amountsOf(backup)).flatMap(([database, amount]) =>
+    amount === undefined ? [] : { at, database, tally: [amount], isAmount: true },
+  );
+  return [...Array.from(talliesOf(backup), ([database, tally]) => ({ at, database, tally })), ...amounts];
 }
 
 function lowPointsUpTo(backup: ReadyBackup): readonly LowPoint[] {
@@ -59,26 +82,33 @@ function lowerOf(a: Tally, b: Tally): Tally {
 }
 
 /**
- * The floor of each database that the earlier Backup has a tally of. The later one has stored no low points if it was
- * taken before the earlier one was imported.
+ * The low points up to the earlier Backup. The later one has stored none if it was taken before the earlier one was
+ * imported.
  */
-export function floorsBetween(earlier: ReadyBackup, later: ReadyBackup): ReadonlyMap<string, Tally> {
-  const stored = storedLowPoints(later);
-  return stored.length > 0 ? loweredTo(stored, earlier) : floorsUpTo(earlier);
+function lowPointsBefore(earlier: RestorePoint, later: RestorePoint | undefined): readonly LowPoint[] {
+  const stored = later?.takenAt === undefined ? [] : storedLowPoints(later as ReadyBackup);
+  return stored.length > 0 || earlier.takenAt === undefined ? stored : lowPointsUpTo(earlier as ReadyBackup);
 }
 
-/** The floor of each database in the eight days up to this Backup, whatever came later. */
-export function floorsUpTo(backup: RestorePoint): ReadonlyMap<string, Tally> {
-  return loweredTo(backup.takenAt === undefined ? [] : lowPointsUpTo(backup as ReadyBackup), backup);
-}
-
-function loweredTo(points: readonly LowPoint[], backup: RestorePoint): ReadonlyMap<string, Tally> {
-  const floors = new Map(talliesOf(backup));
-  for (const { database, tally } of points) {
+/**
+ * The floor of each database that the earlier Backup has a tally of.
+ * @param later without it, the floors are those of the eight days up to the earlier one, whatever came later
+ */
+export function floorsOf(earlier: RestorePoint, later?: RestorePoint): ReadonlyMap<string, Tally> {
+  const floors = new Map(talliesOf(earlier));
+  for (const { database, tally, isAmount } of lowPointsBefore(earlier, later)) {
     const floor = floors.get(database);
-    if (floor !== undefined) floors.set(database, lowerOf(floor, tally));
+    if (floor !== undefined && !isAmount) floors.set(database, lowerOf(floor, tally));
   }
   return floors;
+}
+
+/** The floor of one of `amountsOf`, as in `floorsOf`. Undefined if the earlier Backup has not recorded that amount. */
+export function amountFloor(name: string, earlier: RestorePoint, later?: RestorePoint): number | undefined {
+  const own = amountsOf(earlier)[name];
+  if (own === undefined) return undefined;
+  const points = lowPointsBefore(earlier, later).filter((one) => one.isAmount && one.database === name);
+  return Math.min(own, ...points.flatMap(({ tally }) => tally));
 }
 
 /**
@@ -122,10 +152,11 @@ export function floorsAfter(
       return points.filter((point) => covers(restore, point) && !isOutdated(point, restore.startedAt));
     });
   const inherited = lowPointsUpTo(previous).filter(
-    (point) => !lacksDatabase(point.database, previous.contents) && !isOutdated(point, point.at),
+    (point) =>
+      (point.isAmount || !lacksDatabase(point.database, previous.contents)) && !isOutdated(point, point.at),
   );
   const points = [...inherited, ...restored];
-  return [...Map.groupBy(points, ({ database }) => database).values()]
+  return [...Map.groupBy(points, ({ database, isAmount }) => `${isAmount} ${database}`).values()]
     .flatMap(compacted)
-    .map(({ at, database, tally }) => `${formatInstant(at)} ${tallyText(database, tally)}`);
+    .map(lowPointText);
 }

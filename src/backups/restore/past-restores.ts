@@ -46,6 +46,11 @@ function makesCopy(
   return !isSameFile(live, { ...live, ...overrides });
 }
 
+/** The new name under which a restore loads its database. */
+export function copyNameOf(restore: KubeObject): string | undefined {
+  return overridesOf(restore)['into'] || undefined;
+}
+
 /** The only database that a restore loads. Undefined if it loads all. */
 export function selectedDatabase(restore: KubeObject): string | undefined {
   const { database } = overridesOf(restore);
@@ -92,17 +97,16 @@ export function wasUsedByRestore({ metadata: { annotations = {} } }: KubeObject)
 const LATEST_RECORDED = 8;
 
 /** An item of the annotation `restored-at`: a time, and after a slash the database if the restore has selected one. */
-interface RecordedRestore {
+export interface RecordedRestore {
   readonly startedAt: Instant;
   readonly database?: string | undefined;
 }
 
-function restoredAtItems({ metadata }: KubeObject): readonly string[] {
-  return metadata.annotations?.[RESTORED_AT_ANNOTATION]?.split(',') ?? [];
-}
-
-export function recordedRestores(backup: KubeObject): readonly RecordedRestore[] {
-  return restoredAtItems(backup).flatMap((item) => {
+export function recordedRestores(
+  { metadata }: KubeObject,
+  key = RESTORED_AT_ANNOTATION,
+): readonly RecordedRestore[] {
+  return (metadata.annotations?.[key]?.split(',') ?? []).flatMap((item) => {
     const [time = '', database] = item.split('/');
     const startedAt = parseInstant(time);
     if (startedAt === undefined) return [];
@@ -116,8 +120,12 @@ function itemText({ startedAt, database }: RecordedRestore): string {
 }
 
 /** The value of the Backup's `restored-at` annotation after one more successful restore. */
-export function withRestore(backup: KubeObject, restore: RecordedRestore): string {
-  const items = [...new Set([...recordedRestores(backup), restore].map(itemText))].sort();
+export function withRestore(
+  backup: KubeObject,
+  restore: RecordedRestore,
+  key = RESTORED_AT_ANNOTATION,
+): string {
+  const items = [...new Set([...recordedRestores(backup, key), restore].map(itemText))].sort();
   return items.filter((_, index) => index === 0 || index >= items.length - LATEST_RECORDED).join(',');
 }
 

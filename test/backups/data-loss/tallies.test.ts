@@ -28,3 +28,13 @@ test.each([
 ])('a halving of %s', (_, earlier, later, expected) => {
   expect(halvingOf(earlier, later)).toEqual(expected);
 });
+
+test.each([
+  ['two of three tables', [200, 30, 5], [5], { halved: 2, tables: 3, isSevere: true }],
+  ['the only table', [9], [], { halved: 1, tables: 1, isSevere: true }],
+  ['one of three tables', [200, 30, 5], [200, 30], undefined],
+  ['three of seven', tables(7), tables(4), undefined],
+  ['no table', [], [], undefined],
+])('in a new data directory, a halving of %s', (_, earlier, later, expected) => {
+  expect(halvingOf(earlier, later, true)).toEqual(expected);
+});

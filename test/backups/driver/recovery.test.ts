@@ -57,7 +57,7 @@ describe.each(READ_MODES)('in the read mode %s', (reading) => {
         ['Succeeded'],
       ]);
       expect([site.all('Job'), site.first('Backup').status]).toEqual([[], status]);
-      site.restore('fresh');
+      site.restoreFromGit('fresh');
       await site.settle();
       expect(site.restored).toEqual(['undo-restore']);
       site.annotate(
@@ -206,7 +206,7 @@ describe.each(READ_MODES)('in the read mode %s', (reading) => {
       const site = await new BackupCluster().reads(reading).days(2);
       const backup = site.first('Backup');
       site.store.remove(keyOf(backup));
-      site.restore('from-git', nameOf(backup));
+      site.restoreFromGit('from-git', nameOf(backup));
       await site.settle();
       site.put({ ...backup, metadata: { ...backup.metadata, annotations } });
       await site.days(1);
@@ -217,7 +217,7 @@ describe.each(READ_MODES)('in the read mode %s', (reading) => {
         3,
       ]);
       site.store.remove(keyOf(held));
-      site.restore('from-git', nameOf(backup));
+      site.restoreFromGit('from-git', nameOf(backup));
       await site.settle();
       expect(site.restored).toEqual([]);
       site.annotate(held, { 'confirm-restore': site.first('RestoreJob').metadata.uid ?? '' });

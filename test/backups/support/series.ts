@@ -93,7 +93,7 @@ export class Series {
         artifact: { uri: `s3://vault/${file}.dump`, ...(size && { sizeBytes: size }) },
       },
     });
-    if (contents?.tallies) this.#storeFloors(this.backups.at(-1));
+    if (contents?.tallies || contents?.liveBytes !== undefined) this.#storeFloors(this.backups.at(-1));
     return this;
   }
 

@@ -5,8 +5,7 @@
 # Leaves: a line in it for each call of `record`
 export CONTENTS="${CONTENTS:-$PWD/contents}"
 
-# The kind is databases, excluded, missing, stale, uncertain, unchecked, lagSeconds, oplog, files, compression or identity.
-# The other arguments are the text.
+# The kind is a field of the record, such as databases, missing or identity. The other arguments are the text.
 record() {
   local kind="$1"
   shift

@@ -1,12 +1,13 @@
 import { isOfSameApplication, knownBackupsOf, planNameOf, readyBackups } from '#backups/api/plan-backups.ts';
 import { comparedBackups } from '#backups/data-loss/data-losses.ts';
 import { floorsAfter } from '#backups/data-loss/floors.ts';
+import { copiesAfter } from '#backups/data-loss/rescue-copies.ts';
 import { pastRestores } from '#backups/restore/past-restores.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 
-/** The floors that the Backup of this BackupJob stores. Undefined if its Plan's recent Backups have no tallies. */
+/** The floors that the Backup of this BackupJob stores. Undefined if there are none. */
 export function nextFloors(
   backupJob: KubeObject,
   referents: Referents,
@@ -22,6 +23,6 @@ export function nextFloors(
   const previous = comparedBackups(own)[0] ?? comparedBackups(all)[0];
   if (previous === undefined) return undefined;
   const restores = pastRestores(own, referents).filter((one) => !one.hasFailed && !one.isOfOtherData);
-  const floors = floorsAfter(previous, restores, all);
+  const floors = [...floorsAfter(previous, restores, all), ...copiesAfter(previous, all)];
   return floors.length > 0 ? floors : undefined;
 }

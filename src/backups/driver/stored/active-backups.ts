@@ -3,7 +3,7 @@
  * has an unfinished test, check or deletion, and while its Plan's next backup or test depends on it.
  */
 
-import { ACTIVE_LABEL } from '#backups/api/annotations.ts';
+import { ACTIVE_LABEL, COPIED_AT_ANNOTATION } from '#backups/api/annotations.ts';
 import { isMarkedDeleting } from '#backups/api/backup-status.ts';
 import {
   backupsOfPlan,
@@ -59,7 +59,7 @@ export function backupsForTests(plan: KubeObject, { referents, now }: DriverInpu
   return withoutUndo(readyBackups(own, referents, now));
 }
 
-/** The newest Backup of a Plan, the one with its latest test, and those whose restores reset the floors. */
+/** The newest Backup of a Plan, the one with its latest test, and those whose restores change the floors. */
 function latestBackups({ plan, ready, backups }: BackupGroup, input: DriverInput): readonly KubeObject[] {
   if (plan === undefined) return [];
   const active = backups.filter(isActive);
@@ -71,7 +71,9 @@ function latestBackups({ plan, ready, backups }: BackupGroup, input: DriverInput
   // A Backup that was taken after this tick began is not Ready for it yet.
   const future = active.filter((one) => (restorePointOf(one).takenAt ?? 0) > input.now);
   const restored = backups.filter((one) =>
-    recordedRestores(one).some(({ startedAt }) => input.now - startedAt < FLOOR_SECONDS),
+    [...recordedRestores(one), ...recordedRestores(one, COPIED_AT_ANNOTATION)].some(
+      ({ startedAt }) => input.now - startedAt < FLOOR_SECONDS,
+    ),
   );
   return [...future, ...restored, ...[candidates[0], tested].flatMap((one) => one?.object ?? [])];
 }

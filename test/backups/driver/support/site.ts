@@ -121,8 +121,15 @@ export class BackupCluster {
     }));
   }
 
+  /** Names the Backup's uid, as the command does. */
   restore(name: string, backup = nameOf(this.first('Backup'))): void {
-    this.put(restoreJob({}, { metadata: { name }, spec: { backupRef: { name: backup } } }));
+    const uid = this.all('Backup').find((one) => nameOf(one) === backup)?.metadata.uid;
+    this.restoreFromGit(name, backup, uid && { 'minutehand.dev/confirm-restore': uid });
+  }
+
+  restoreFromGit(name: string, backup = nameOf(this.first('Backup')), annotations = undefined): void {
+    const metadata = { name, ...(annotations && { annotations }) };
+    this.put(restoreJob({}, { metadata, spec: { backupRef: { name: backup } } }));
   }
 
   /** Returns undefined if the tick crashed. */
