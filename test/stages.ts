@@ -51,7 +51,7 @@ export const FAST = new Set(ALL).difference(NOT_FAST).difference(QUICK);
 export const ONLY_LONG = files(
   'system/strategies/{postgres,redis}*',
   'system/strategies/{back-ends,disk,named-stores,s3-servers}.slow',
-  'system/strategies/contract/{*-replicas,postgres-*,mysql-{values,vector},timescale}.slow',
+  'system/strategies/contract/{*-replicas,postgres-*,mysql-{accounts,values,vector},timescale}.slow',
   'system/strategies/layouts/layouts.slow',
   'cluster/backups/{every-engine,hosted,lost-backups,major-upgrade,round-trip}',
   'cluster/chart-life/{crd-owners,upgrades}',

@@ -55,8 +55,8 @@ export const SECRET_FORMS: readonly RegExp[] = [
   new RegExp(String.raw`\b(?:mysql|mariadb)[\w-]{0,20} (?:[^\n]{0,300}? )?-p${ARGUMENT}`, 'g'),
   new RegExp(String.raw`\b(?:redis|valkey)-cli (?:[^\n]{0,300}? )?-a +${ARGUMENT}`, 'g'),
   /(?<!\S)(?:-u|--user)[ =]["']?[^\s:]{1,128}:(?!\$)(?<secret>[^\s"']+)/g,
-  // SQL.
-  form(String.raw`\b(?:identified by|password) +(?<secret>'[^'\n]*')`),
+  // SQL. A restore prints statements with '...' in place of a password.
+  form(String.raw`\b(?:identified by|password) +(?!'[.]{3}'(?!'))(?<secret>'[^'\n]*')`),
   // Tokens with a known prefix.
   /(?<![\w-])(?<secret>eyJ[\w-]+\.[\w-]*(?:\.[\w-]*)?)/g,
   /\b(?<secret>(?:AKIA|ASIA)[A-Z\d]{16}\b|(?:gh[pousr]_|github_pat_|glpat-|xox[abprs]-|[sr]k_live_)[\w-]{10,})/g,

@@ -115,6 +115,7 @@ describe('masking', () => {
     'Error from server (NotFound): secrets "db" not found',
     'GET https://registry.example:5000/v2/app@sha256:1a2b failed',
     'the bearer token has expired',
+    "ALTER USER app IDENTIFIED BY '...' ACCOUNT UNLOCK",
     'mysqldump: Got error: 2005: Unknown MySQL server host db-primary',
   ])('leaves %j as it is', (line) => {
     expect(errorLines(line)).toEqual([line]);

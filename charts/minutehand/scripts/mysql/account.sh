@@ -42,3 +42,20 @@ may() {
   done <grants
   return 1
 }
+
+# Prints a number that identifies the data directory, or nothing. MySQL keeps a UUID there. MariaDB creates this table
+# with it, and a copy of the files keeps the time. A login without privileges on the table gets no row.
+data_identity() {
+  local query="SELECT unix_timestamp(create_time) FROM information_schema.tables
+    WHERE table_schema = 'mysql' AND table_name = 'global_priv'"
+  if [ "$engine" = mysql ]; then query='SELECT conv(left(sha2(@@server_uuid, 256), 15), 16, 10)'; fi
+  sql "$query" 2>error || true
+}
+
+# Prints each account and role as SHOW GRANTS spells it, with the client's escapes. Most logins see only themselves.
+list_accounts() {
+  local is_role=FALSE
+  if [ "$engine" = mariadb ]; then is_role="is_role = 'Y'"; fi
+  { session_start '' && echo "SELECT concat($(quoted user), if($is_role, '', concat('@', $(quoted host))))
+    FROM mysql.user"; } | client 2>error || printf '%s\n' "${account//\\/\\\\}"
+}

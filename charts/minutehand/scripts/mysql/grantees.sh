@@ -1,30 +1,30 @@
 # shellcheck shell=bash
-# Finds the users of a database. A Backup holds no accounts, so a restore names those that its server lacks.
+# Records the accounts that have rights on a backup's databases, as far as the login can read them.
 #
-# Reads: the server's catalog, and for a restore, databases and ./index
-# Leaves: a warning
+# Reads: engine and the connection
+# Leaves: the facts that grantees.awk describes, and the hashes in PASSWORDS
+. "${0%/*}/../shared/accounts.sh"
 
-# These belong to a server's installation.
-BUILT_IN_USERS='root|mysql|mysql\..*|mariadb\.sys|debian-sys-maint|rdsadmin|PUBLIC|'
-
-# Prints the database and a tab before each user with a grant on it, or that may write everywhere. The host is left out,
-# because it often differs on a new server. A user without access to the grant tables sees only itself.
-print_grantees() {
-  local db=$1
-  format_rows "$db" '%b\t%s' "SELECT database(), grantee FROM (
-    SELECT grantee FROM information_schema.schema_privileges WHERE database() LIKE table_schema
-    UNION SELECT grantee FROM information_schema.table_privileges WHERE table_schema = database()
-    UNION SELECT grantee FROM information_schema.column_privileges WHERE table_schema = database()
-    UNION SELECT grantee FROM information_schema.user_privileges WHERE privilege_type = 'INSERT') users" |
-    sed -E "s/\t'(.*)'@'[^']*'$/\t\1/; /\t($BUILT_IN_USERS)$/d"
+# A role of MariaDB has only grants, and a login can lack the right to either statement, so errors are ignored.
+show_accounts() {
+  local name
+  {
+    session_start ''
+    echo '/*!80017 SET print_identified_with_as_hex = ON */;'
+    list_accounts | while IFS= read -r name; do
+      printf 'SHOW CREATE USER %b;\nSHOW GRANTS FOR %b;\n' "$name" "$name"
+    done
+  } | client --force 2>/dev/null || true
 }
 
-# Only an administrator can list the accounts. Any other user cannot tell, and reports nothing.
-warn_of_missing_users() {
-  local db missing
-  format_rows '' %s 'SELECT user FROM mysql.user' >users 2>error || return 0
-  for db in "${databases[@]}"; do indexed grantee "$db"; done >grantees
-  missing=$(sort -u grantees | grep -vxFf users) || return 0
-  remark warning "The server lacks these accounts, which had access at the time of the backup: $(listed "$missing")." \
-    'A Backup holds no accounts. Run CREATE USER and GRANT for those that you need.'
+# The hashes stay in memory, until keep_passwords has them.
+describe_accounts() {
+  local identity=$1 lines line
+  shift
+  printf '%s\n' "$@" >backed-up
+  lines=$(show_accounts | awk -v engine="$engine" -f "${0%/*}/../mysql/grantees.awk")
+  printf '%s\n' "$lines" | sed -n '/^password\t/d; s/\t/ /; s/^./-- minutehand &/p' >>facts
+  printf '%s\n' "$lines" | sed -n 's/^password\t//p' | while IFS= read -r line; do
+    printf %s "$line" | base64 -w0 && echo
+  done | keep_passwords "$identity"
 }

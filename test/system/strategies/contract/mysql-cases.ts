@@ -68,6 +68,18 @@ export async function describeMysql(format: Format) {
     expect(await shop.sql(VISITS_STATE)).toBe(original);
   });
 
+  test('an account that was dropped comes back with its grants, and logs in once its password is set', async () => {
+    const shop = await given();
+    const grants = await server.sql('SHOW GRANTS FOR app');
+    await shop.backUp();
+    await server.sql('DROP USER app');
+    const { message } = await shop.site.restoreNewest();
+    await expect(shop.sql('DO 0', 'app')).rejects.toThrow();
+    const [statement] = /ALTER USER .*?;/.exec(message) ?? expect.fail(message);
+    await server.sql(statement.replace('...', () => PASSWORD));
+    expect(await shop.sql('SHOW GRANTS', 'app')).toBe(grants);
+  });
+
   if (!IS_LONG) return given;
 
   test('a named database that is gone is recorded as missing, and the Backup has the others', async () => {
@@ -176,19 +188,7 @@ export async function describeMysql(format: Format) {
     expect(await shop.state()).toEqual(old);
   });
 
-  test('a restore names a lost user of its database, but none with another host or of another database', async () => {
-    const shop = await given('CREATE USER other; GRANT ALL ON crm.* TO other');
-    await shop.backUp();
-    await server.sql("DROP USER other; RENAME USER app TO app@'10.%'");
-    expect((await shop.site.restoreNewest()).message).toMatch(/is complete$/);
-    await server.sql("DROP USER app@'10.%'");
-    expect(await shop.site.restoreNewest()).toMatchObject({
-      ok: true,
-      message: expect.stringMatching(/lacks these accounts.*: app\./),
-    });
-  });
-
-  test('a missing definer is named before any change, and the restore is exact once it exists', async () => {
+  test('a missing definer without rights is named before any change', async () => {
     const shop = await given(
       'CREATE USER other; CREATE DEFINER = other TRIGGER audit AFTER DELETE ON orders FOR EACH ROW DO 0',
     );
