@@ -25,7 +25,7 @@ import { listHandovers } from './app/health/status/handovers.ts';
 import { type StatusOptions, status } from './app/health/status/status.ts';
 import { capture } from './app/reconcile/capture/capture.ts';
 import { reconcileStore, type ReconcileOptions as TickOptions } from './app/reconcile/reconcile.ts';
-import { coverage } from './app/review/coverage/coverage.ts';
+import { type CoverageOptions, coverage } from './app/review/coverage/coverage.ts';
 import { diff } from './app/review/diff/diff.ts';
 import type { DiffOptions } from './app/review/diff/request.ts';
 import type { SideSource } from './app/review/diff/side.ts';
@@ -77,6 +77,7 @@ export type {
   BackupsOptions,
   ClusterOptions,
   CommonOptions,
+  CoverageOptions,
   DeleteOptions,
   DeleteSubjects,
   Diagnostic,
@@ -219,8 +220,8 @@ export function createMinutehand(options: MinutehandOptions = {}) {
       withPorts(options, (ports) => validate(ports, manifests, options)),
     /** Reports the health of every schedule, worst first. */
     status: (store: StoreRef, options: Abortable<StatusOptions> = {}) => onStore(store, options, status),
-    /** Lists claims and databases with their backups, worst first. */
-    coverage: (store: StoreRef, options: Abortable<CommonOptions> = {}) =>
+    /** Lists claims and databases with their backups, worst first. `suggest` adds the missing Plans. */
+    coverage: (store: StoreRef, options: Abortable<CoverageOptions> = {}) =>
       withPorts(options, (ports) => coverage(ports, store, options)),
     /** Forecasts upcoming slots. */
     next: (store: StoreRef, options: Abortable<NextOptions> = {}) => onStore(store, options, next),

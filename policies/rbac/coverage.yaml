@@ -1,4 +1,4 @@
-# Bind this in addition to minutehand-read for coverage: the data, the storage that Velero and Longhorn select, and
+# Bind this in addition to minutehand-read for coverage: the data and its workloads, the storage that Velero and Longhorn select, and
 # K8up's records of what it saved.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -6,7 +6,7 @@ metadata:
   name: minutehand-coverage
 rules:
   - apiGroups: [apps]
-    resources: [statefulsets]
+    resources: [deployments, statefulsets]
     verbs: [list]
   - apiGroups: [postgresql.cnpg.io]
     resources: [clusters]

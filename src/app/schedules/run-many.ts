@@ -3,17 +3,17 @@
 import { assertCanWait, type WaitOptions } from '#app/health/status/wait.ts';
 import type { Call } from '#app/session/load/session.ts';
 import { MinutehandError, notice, type UseCaseResult } from '#app/session/result.ts';
-import { findEachSchedule, findSchedule, storedSchedule } from '#app/tick/select/find-schedule.ts';
-import { type ObjectRef, parseScheduleRef } from '#app/tick/select/object-ref.ts';
+import { storedSchedule } from '#app/tick/select/find-schedule.ts';
 import type { Evaluation } from '#app/tick/tick.ts';
 import { withEvaluation } from '#app/tick/with-evaluation.ts';
 import { toMaskedJson } from '#core/change/change-document.ts';
+import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { newMask } from '#core/mask/mask.ts';
-import { distinctBy } from '#core/object/distinct.ts';
-import { keyId } from '#core/object/key.ts';
+import { isError } from '#core/model/diagnostic.ts';
 import type { Json } from '#core/object/object.ts';
 import { assertSeparateGroups } from './group-conflicts.ts';
-import { findStartable, lockForWriting, type RunOptions, type RunResult, runEntry } from './run.ts';
+import { lockForWriting, type RunOptions, type RunResult, runEntry, startableEntry } from './run.ts';
+import { checkSubjects, mayHaveMissedSchedules, type Subjects, scheduleFinder } from './select-schedules.ts';
 
 /** The document is a List of the created objects. */
 export interface RunManyResult extends UseCaseResult<Json> {
@@ -22,11 +22,11 @@ export interface RunManyResult extends UseCaseResult<Json> {
 
 async function attempt(
   evaluation: Evaluation,
-  ref: ObjectRef,
+  schedule: ScheduleChanges,
   options: RunOptions & WaitOptions,
 ): Promise<RunResult | MinutehandError> {
   try {
-    return await runEntry(evaluation, findStartable(evaluation, ref), options);
+    return await runEntry(evaluation, startableEntry(evaluation, schedule), options);
   } catch (error) {
     if (!(error instanceof MinutehandError)) throw error;
     if (error.summary) evaluation.notices.push(notice([error.summary, ...error.details].join('; '), 'error'));
@@ -40,24 +40,32 @@ async function attempt(
  */
 export async function runSchedules(
   call: Call<RunOptions & WaitOptions>,
-  names: readonly string[],
+  which: Subjects,
 ): Promise<RunManyResult> {
   assertCanWait(call);
-  const named = names.map((name) => parseScheduleRef(call.ports, name));
+  checkSubjects(call, which);
+  const findSchedules = scheduleFinder(call.ports, call.options, which, 'run');
+  const names = 'all' in which ? [] : which;
   return withEvaluation({ ...call, names, startsRuns: true }, async (unlocked): Promise<RunManyResult> => {
-    const schedules = findEachSchedule(unlocked, named).map((one) => storedSchedule(unlocked, one));
-    if (!call.options.despiteRunning) assertSeparateGroups(schedules.map(({ source }) => source.object));
-    const refs = distinctBy(named, (ref) => keyId(findSchedule(unlocked, ref).key));
+    const stored = findSchedules(unlocked).map((one) => storedSchedule(unlocked, one));
+    if (!call.options.despiteRunning) assertSeparateGroups(stored.map(({ source }) => source.object));
     const evaluation = await lockForWriting(unlocked);
-    const outcomes = await Promise.all(refs.map((ref) => attempt(evaluation, ref, call.options)));
+    const schedules = findSchedules(evaluation);
+    const outcomes = await Promise.all(schedules.map((one) => attempt(evaluation, one, call.options)));
     const results = outcomes.filter((one): one is RunResult => !(one instanceof MinutehandError));
-    const isComplete = results.filter(({ status }) => status === 'complete').length === refs.length;
+    const isSelectionPartial = 'all' in which && mayHaveMissedSchedules(evaluation);
+    const isComplete =
+      !isSelectionPartial &&
+      results.filter(({ status }) => status === 'complete').length === schedules.length;
     const otherwise = results.length === 0 ? 'failed' : 'partial';
     const mask = newMask();
     const items = results.flatMap(({ created }) => created.map((object) => toMaskedJson(object, mask)));
     return {
       status: isComplete ? 'complete' : otherwise,
-      diagnostics: outcomes.flatMap(({ diagnostics }) => diagnostics),
+      diagnostics: [
+        ...outcomes.flatMap(({ diagnostics }) => diagnostics),
+        ...(isSelectionPartial ? evaluation.diagnostics.filter(isError) : []),
+      ],
       results,
       document: () => ({ apiVersion: 'v1', kind: 'List', items }),
     };

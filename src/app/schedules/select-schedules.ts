@@ -1,4 +1,4 @@
-/** Selects the schedules that `suspend`, `resume` and `mute` change, and collects the results. */
+/** Selects the schedules for `run`, `suspend`, `resume` and `mute`, and collects the results. */
 
 import type { Call } from '#app/session/load/session.ts';
 import type { Optional, WriteOptions } from '#app/session/options.ts';
@@ -114,7 +114,7 @@ export async function changeEach<Result>(
 }
 
 /** Whether a schedule that the selector would match may not have been read. */
-function mayHaveMissedSchedules({ tick, input }: Evaluation): boolean {
+export function mayHaveMissedSchedules({ tick, input }: Evaluation): boolean {
   const isIncomplete = ({ resource }: ScheduleKind): boolean => {
     const listing = listingOf(tick.observed, resource);
     return listing.state === 'unreadable' || (listing.state === 'read' && Boolean(listing.incomplete?.size));

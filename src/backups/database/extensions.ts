@@ -1,5 +1,6 @@
 /** Knows the PostgreSQL images that add extensions. A restore test needs them, because it starts a server in its pod. */
 
+import shippedClasses from './extension-classes.json' with { type: 'json' };
 import { parseImage } from './server-image.ts';
 
 export interface Extension {
@@ -49,4 +50,24 @@ export function lacksExtension(image: string, { name }: Extension): boolean {
   if (own === undefined) return PLAIN.test(nameAndTag(image));
   const isCombined = EXTENSIONS.some((one) => one.name === name && one.image.test(nameAndTag(image)));
   return !isCombined && !own.includes?.includes(name);
+}
+
+/** The chart's classes, for an installation that lacks them. */
+const SHIPPED: Readonly<Record<string, { readonly image: string; readonly defaultVersion: string }>> =
+  shippedClasses;
+
+/** The chart's values that add a class. */
+export function extensionValues(name: string, serverImage: string | undefined): string {
+  const shipped = SHIPPED[name];
+  const image = JSON.stringify((shipped?.image ?? serverImage ?? 'IMAGE').slice(0, 300));
+  const more = shipped ? `, defaultVersion: "${shipped.defaultVersion}"` : '';
+  const values = `\`backups: { classes: { ${name}: { type: postgres, image: ${image}${more} } } }\``;
+  return shipped || serverImage ? values : `${values}, with an IMAGE that has the extension,`;
+}
+
+export function extensionClassName(
+  extension: Extension | undefined,
+  application: { readonly name: string },
+): string {
+  return extension?.className ?? `postgres-${application.name}`;
 }

@@ -25,6 +25,7 @@ import type { Io } from '#cli/io.ts';
 import { logWriter } from '#cli/output/log-lines.ts';
 import { presentResult } from '#cli/output/present.ts';
 import { runText } from '#cli/output/schedules/run-text.ts';
+import { SELECTION_HELP, SUSPENSION_FLAGS, subjectsOf } from '#cli/suspension.ts';
 
 const FLAGS = {
   env: {
@@ -43,6 +44,8 @@ const FLAGS = {
   ...inputFlags,
   ...clusterFlags,
   namespace: { ...selectionFlags.namespace, brief: 'Namespace of the schedule' },
+  'all-namespaces': SUSPENSION_FLAGS['all-namespaces'],
+  selector: selectionFlags.selector,
   ...sessionFlags,
   ...outputFlags,
 } as const;
@@ -53,6 +56,8 @@ export const command = defineCommand({
   description: `With KIND/NAME, creates the schedule's runs once and marks them with minutehand.dev/manual. A
 manual run does not use up a slot or count against a budget, and it works for a suspended schedule. The
 usual history and retention rules of the kind apply; a Snapshot gets the origin "manual".
+
+${SELECTION_HELP}
 
 With --env or --arg, the result does not count for the schedule's health, and the Job is deleted a week
 after it ends, unless it has its own time to live. Kubernetes expands $(NAME) in these values.
@@ -73,6 +78,8 @@ searched, and a name with several matches is an error.`,
     'Run it with another variable, and print its log':
       'run cronjob/nightly -n shop --env DAY=monday --follow',
     'Take a backup before an upgrade, and wait for it': 'run plan/db -n shop --wait 30m',
+    'Take the first Backups of the Plans that coverage --suggest has written':
+      'run plans -l backup=nightly -A --wait 1h',
     'Preview the Job': 'run cj/pg-backup -f examples/cron-job-dump --dry-run=client',
   },
   exitCodes: {
@@ -80,7 +87,10 @@ searched, and a name with several matches is an error.`,
     3: 'an unfinished run blocks the schedule, some runs could not be created, or the awaited run had no success in time',
   },
   flags: FLAGS,
-  positional: wordArgument('KIND/NAME', 'One or more schedules to run', kindCompletions, Infinity),
+  positional: {
+    ...wordArgument('KIND/NAME', 'One or more schedules to run', kindCompletions, Infinity),
+    minimum: 0,
+  },
   run,
 });
 
@@ -93,9 +103,11 @@ function run(given: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
   const [name = ''] = names;
   const [kind = ''] = name.split('/');
   if (matchesType(kind, RESTORE_JOB)) throw invalidOptions(RESTORE_HINT);
-  if (!name.includes('/'))
+  const subjects = subjectsOf(names, flags, false);
+  const hasSelector = flags.selector !== undefined;
+  if (!hasSelector && !name.includes('/'))
     throw invalidOptions(`"${name}" cannot be run: use KIND/NAME, such as cronjob/nightly`);
-  if (names.length === 1) {
+  if (names.length === 1 && !hasSelector) {
     const change = { env: Object.fromEntries(env), args: arg.length > 0 ? arg : undefined, container };
     // Standard output must stay one document.
     const onLines = logWriter(flags.output === 'text' ? io.stdout : io.stderr);
@@ -103,7 +115,7 @@ function run(given: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
     return presentResult(io, flags, runSchedule(call, name), (one) => runText(flags, one));
   }
   if (singleFlag) throw invalidOptions(`--${singleFlag} can only be used with one schedule`);
-  return presentResult(io, flags, runSchedules(callOf(io, flags, options), names), ({ results }) =>
+  return presentResult(io, flags, runSchedules(callOf(io, flags, options), subjects), ({ results }) =>
     results.map((one) => runText(flags, one)).join(''),
   );
 }

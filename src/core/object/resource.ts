@@ -60,4 +60,5 @@ export function versionOf(apiVersion: string): string {
 export const LEASE = resourceType('coordination.k8s.io', 'v1', 'Lease', 'leases');
 
 export const CLAIM = resourceType('', 'v1', 'PersistentVolumeClaim', 'persistentvolumeclaims');
+export const DEPLOYMENT = resourceType('apps', 'v1', 'Deployment', 'deployments');
 export const STATEFUL_SET = resourceType('apps', 'v1', 'StatefulSet', 'statefulsets');

@@ -62,7 +62,7 @@ function whyLost(before: CoverageRow, { mentionedBy, message, backups, state }: 
   const former = before.backups.filter(isCertainBackup).map(({ schedule }) => keyText(schedule));
   if (mentionedBy === undefined)
     return isGone && former.length > 0
-      ? `${former.join(', ')} no longer backs it up, although ${message}`
+      ? `${former.join(', ')} no longer backs it up${backups.length > 0 ? ';' : ', although'} ${message}`
       : message;
   if (before.mentionedBy === undefined) return 'the claim is deleted, but an unrendered chart still uses it';
   return describeBackups(backups) || 'an unrendered chart may still use it';

@@ -35,7 +35,7 @@ export function toCoverageRowDocument(row: CoverageRow, now: Instant): CoverageR
 }
 
 export function toCoverageDocument(report: CoverageReport): CoverageDocument {
-  const { rows, missingSources, unresolved, now, complete } = report;
+  const { rows, missingSources, unresolved, now, complete, suggestions } = report;
   return {
     formatVersion: 1,
     now: formatInstant(now),
@@ -48,5 +48,14 @@ export function toCoverageDocument(report: CoverageReport): CoverageDocument {
     unresolved: unresolved.map(({ object, ...rest }) =>
       omitUndefined({ ...rest, object: object && toKeyDocument(object) }),
     ),
+    ...(suggestions && {
+      suggestions: suggestions.map(({ comments, plan, ...rest }) =>
+        omitUndefined({
+          ...rest,
+          comments: comments.map((one) => maskText(one, newMask())),
+          plan: plan && { ...plan },
+        }),
+      ),
+    }),
   };
 }

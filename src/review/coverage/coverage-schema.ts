@@ -58,6 +58,16 @@ function coverageSchema() {
         target: z.optional(z.string()),
       }),
     ),
+    suggestions: z.optional(
+      z.array(
+        z.strictObject({
+          namespace: z.string(),
+          target: z.optional(z.string()),
+          comments: z.array(z.string()),
+          plan: z.optional(z.record(z.string(), z.unknown())),
+        }),
+      ),
+    ),
   });
 }
 

@@ -1,6 +1,6 @@
 import type { BackupCaveat, BackupReference, KeepRule } from '#core/kind/backup-rules.ts';
 import type { Unresolved } from '#core/model/unresolved.ts';
-import type { ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Mistake } from '#review/references/absence.ts';
 
@@ -109,11 +109,23 @@ export interface Coverage {
   readonly unresolved: readonly Unresolved[];
 }
 
+/** A Plan, or the reason why there is none. */
+export interface Suggestion {
+  /** Empty if it is about the whole cluster. */
+  readonly namespace: string;
+  /** The cluster or overlay, in a repository that has several. */
+  readonly target?: string | undefined;
+  readonly comments: readonly string[];
+  readonly plan?: KubeObject | undefined;
+}
+
 export interface CoverageReport extends Omit<Coverage, 'schedules'> {
   readonly now: Instant;
   readonly isLive: boolean;
   /** If false, data may be missing from the rows. */
   readonly complete: boolean;
+  /** Set with the option `suggest`. */
+  readonly suggestions?: readonly Suggestion[] | undefined;
 }
 
 export function isCertainBackup({ obstacle, doubt }: BackupCaveat): boolean {

@@ -4,7 +4,7 @@ import { observedOf, referentsOf } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
-import { CLAIM, type ResourceType, resourceType, STATEFUL_SET } from '#core/object/resource.ts';
+import { CLAIM, DEPLOYMENT, type ResourceType, resourceType, STATEFUL_SET } from '#core/object/resource.ts';
 import { podNamesOf } from '#core/object/stateful-set.ts';
 import { itemsAt, memberAt, textMember } from '#core/object/value-at.ts';
 import { CRON_JOB } from './annotations.ts';
@@ -15,7 +15,7 @@ const POD = resourceType('', 'v1', 'Pod', 'pods');
 
 /** Manifests have no pods, so the pod templates of these workloads are read instead. */
 export const WORKLOAD_TYPES: readonly ResourceType[] = [
-  resourceType('apps', 'v1', 'Deployment', 'deployments'),
+  DEPLOYMENT,
   resourceType('apps', 'v1', 'DaemonSet', 'daemonsets'),
   STATEFUL_SET,
   resourceType('batch', 'v1', 'Job', 'jobs'),
@@ -32,7 +32,7 @@ interface InventoryInput extends Pick<Inventory, 'isLive' | 'dataTypes'> {
 type Pod = Pick<Mount, 'pod' | 'state'>;
 
 /** A pod keeps the kind and name of its workload, for messages. */
-function podsOf(workload: KubeObject): readonly Pod[] {
+export function podsOf(workload: KubeObject): readonly Pod[] {
   const { kind, spec, status } = workload;
   if (kind === POD.kind)
     return [

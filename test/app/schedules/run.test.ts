@@ -16,7 +16,7 @@ const SUFFIX = '1781060420-manual';
 
 const MANIFESTS = `apiVersion: batch/v1
 kind: CronJob
-metadata: {name: nightly, namespace: shop, uid: uid-nightly, creationTimestamp: "2026-06-09T12:00:00Z"}
+metadata: {name: nightly, namespace: shop, labels: {app: shop}, uid: uid-nightly, creationTimestamp: "2026-06-09T12:00:00Z"}
 spec:
   schedule: "0 3 * * *"
   concurrencyPolicy: Forbid
@@ -36,7 +36,7 @@ spec: {schedule: "0 3 * * *", clusterRef: {name: etcd}, suspend: true}
 ---
 apiVersion: backups.cozystack.io/v1alpha1
 kind: Plan
-metadata: {name: db, namespace: shop, uid: uid-db, creationTimestamp: "2026-06-09T12:00:00Z"}
+metadata: {name: db, namespace: shop, labels: {app: shop}, uid: uid-db, creationTimestamp: "2026-06-09T12:00:00Z"}
 spec:
   applicationRef: {kind: Postgres, name: db}
   backupClassName: daily
@@ -66,6 +66,12 @@ describe('run KIND/NAME on files', () => {
     ['cj/nightly cronjob/nightly', 0, ['Job']],
     ['cj broken nightly', 3, ['Job']],
     ['cj/nightly plan/typo', 1, undefined],
+    ['-l app=shop', 0, ['BackupJob', 'Job']],
+    ['plans -l app=shop', 0, ['BackupJob']],
+    ['plan/db -l app=shop', 0, ['BackupJob']],
+    ['-l app=other', 1, undefined],
+    ['plans', 64, undefined],
+    ['-l app=shop --follow', 64, undefined],
   ])('run %s exits with %i and creates %j', async (line, code, kinds) => {
     const result = await run(...line.split(' '), '-o', 'yaml');
     expect([result.code, parse(result.stdout)?.items.map(({ kind }) => kind)]).toEqual([code, kinds]);
@@ -325,6 +331,15 @@ describe('run KIND/NAME on a cluster', () => {
     expect(result.code).toBe(code);
     expect(made()).toHaveLength(code === 0 ? 1 : 0);
     if (code === 3) expect(result.stderr).toContain('Snapshot by-hand (Running) is unfinished');
+  });
+
+  test('-l needs -n or -A', async () => {
+    const cwd = await temporaryFolder({ kubeconfig: plainKubeconfig(server.url) });
+    const result = await runMinutehand(['run', '-l', 'app=shop', '--kubeconfig', 'kubeconfig'], { cwd });
+    expect(result).toMatchObject({
+      code: 64,
+      stderr: expect.stringMatching(/-l needs -n NAMESPACE or -A/),
+    });
   });
 
   test('exits 1 and gives the reason if every policy is suspended', async () => {

@@ -186,6 +186,8 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
     ...INPUT,
     ...CLUSTER,
     '-n, --namespace NAME',
+    '-A, --all-namespaces',
+    '-l, --selector LABELS',
     ...STORED,
     ...OUTPUT,
     ...HELP,

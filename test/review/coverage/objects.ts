@@ -1,3 +1,5 @@
+import { parameterAnnotations } from '#backups/api/parameters.ts';
+
 type Fields = Record<string, unknown>;
 
 export function manifest(
@@ -229,5 +231,33 @@ export function dumpPlan(format: string) {
   return [
     own,
     { ...backupClass, spec: { strategies: [{ application, strategyRef, parameters: { format } }] } },
+  ];
+}
+
+/** A class for Deployments, as the chart installs it. */
+export function builtInClass(format: string, name = format, parameters: Fields = {}) {
+  const isCommand = format !== 'postgres';
+  const strategy = {
+    application: { apiGroup: 'apps', kind: 'Deployment' },
+    strategyRef: {
+      apiGroup: 'jobdriver.backups.cozystack.io',
+      kind: 'JobBackupStrategy',
+      name: isCommand ? 'command-s3' : 'postgres-s3',
+    },
+    parameters: { bucket: 'backups', ...(isCommand && { format }), ...parameters },
+  };
+  return clusterScoped('backups.cozystack.io/v1alpha1', 'BackupClass', name, {
+    spec: { strategies: [strategy] },
+  });
+}
+
+/** A Plan with these parameters for the Deployment `app`, and its built-in class. */
+export function planFor(backupClassName: string, parameters: Record<string, string> = {}) {
+  const applicationRef = { apiGroup: 'apps', kind: 'Deployment', name: 'app' };
+  const spec = { applicationRef, backupClassName, schedule: { cron: '0 3 * * *' } };
+  const metadata = annotated(parameterAnnotations(parameters));
+  return [
+    manifest('backups.cozystack.io/v1alpha1', 'Plan', 'plan', spec, metadata),
+    builtInClass(backupClassName),
   ];
 }

@@ -2,11 +2,10 @@
 
 import { readSecret } from '#app/backups/import/destinations.ts';
 import type { Session } from '#app/session/load/session.ts';
+import { DEFAULT_ENCRYPTION_SECRET } from '#backups/api/parameters.ts';
 import { dnsSubdomainProblem } from '#kubernetes/api/metadata.ts';
 import type { ArtifactDownload } from '#source/download-artifact.ts';
 import { causeOf } from './locate.ts';
-
-const DEFAULT_SECRET = 'backup-encryption';
 
 /** Reads the keys as storage/encryption.sh does. */
 function passphrasesIn(secret: Readonly<Record<string, string>>): readonly string[] {
@@ -23,10 +22,10 @@ export async function readPassphrases(
   secrets: readonly (string | undefined)[],
 ): ReturnType<ArtifactDownload['passphrases']> {
   const named = secrets.filter((name) => name !== undefined).filter((name) => !dnsSubdomainProblem(name));
-  const [main = DEFAULT_SECRET] = named;
+  const [main = DEFAULT_ENCRYPTION_SECRET] = named;
   const values: string[] = [];
   let advice = `no passphrase decrypts it; add the one it was taken with to Secret ${namespace}/${main} as the key PASSPHRASE_OLD. If the Secret has it, the artifact is damaged`;
-  for (const name of new Set([...named, DEFAULT_SECRET])) {
+  for (const name of new Set([...named, DEFAULT_ENCRYPTION_SECRET])) {
     try {
       values.push(...passphrasesIn(await readSecret(session, namespace, name)));
     } catch (error) {

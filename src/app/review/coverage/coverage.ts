@@ -23,11 +23,12 @@ import {
 } from '#app/session/load/repository.ts';
 import { isSelected } from '#app/session/load/select.ts';
 import { resolveNow, type Session, type StoreRef, withSession } from '#app/session/load/session.ts';
-import type { CommonOptions } from '#app/session/options.ts';
+import type { CommonOptions, Optional } from '#app/session/options.ts';
 import type { Ports } from '#app/session/ports.ts';
 import { distinctNotices, invalidOptions, type UseCaseResult } from '#app/session/result.ts';
 import { scheduleOnlyTickOptions } from '#app/tick/select/find-schedule.ts';
 import { type Evaluation, evaluate, type Tick } from '#app/tick/tick.ts';
+import { OPERATOR_KINDS } from '#backups/database/operators/index.ts';
 import { type AnyEntry, decidedEntries } from '#core/forecast/entries.ts';
 import { dataTypesOf } from '#core/kind/backup-rules.ts';
 import { keyFindings } from '#core/kind/key-findings.ts';
@@ -36,6 +37,7 @@ import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { type Observed, objectsOf } from '#core/model/observed.ts';
 import { toUnresolved, type UnresolvedInput } from '#core/model/unresolved.ts';
 import type { SourcedObject } from '#core/object/object.ts';
+import { DEPLOYMENT } from '#core/object/resource.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { StartProblems } from '#health/next-run/next-run.ts';
@@ -49,6 +51,13 @@ import { whyUnread } from '#review/coverage/links.ts';
 import { type GapMeter, longestGapFinder } from '#review/coverage/longest-gap.ts';
 import { unevaluatedIn } from '#review/repository/unrendered/unevaluated.ts';
 import { namespacesToAssess, selectPossibleBackups, widenToNamedJobs } from './one-namespace.ts';
+import { readSuggestions } from './suggest/read.ts';
+
+export type CoverageOptions = CommonOptions &
+  Optional<{
+    /** Adds a Plan for each database and claim that has no backup, or the reason why there is none. */
+    suggest: boolean;
+  }>;
 
 export interface CoverageResult extends UseCaseResult<CoverageDocument>, CoverageReport {}
 
@@ -120,6 +129,7 @@ async function declaredProblems(session: Session, tick: Tick, rendered?: Rendere
 
 async function assessSession(
   session: Session,
+  options: CoverageOptions,
   rendered?: Rendered,
   namespaces = namespacesToAssess(session),
 ): Promise<CoverageResult> {
@@ -136,27 +146,25 @@ async function assessSession(
   const { tick, changeSet } = evaluation;
   const listed = rendered
     ? []
-    : await listCoverageObjects(store, kinds, new Map(), [CRON_JOB, ...(isLive ? [] : WORKLOAD_TYPES)]);
+    : await listCoverageObjects(store, kinds, new Map(), [
+        CRON_JOB,
+        ...(isLive ? [DEPLOYMENT] : WORKLOAD_TYPES),
+      ]);
   const wider = namespaces && widenToNamedJobs(session, kinds, new Map(listed), namespaces);
-  if (wider) return assessSession(session, rendered, wider);
+  if (wider) return assessSession(session, options, rendered, wider);
   const runs = isLive ? await listRuns(store, kinds, new Map(listed)) : new Map();
   const health = isLive ? await backupHealth(evaluation) : undefined;
-  const observed = new Map([
-    ...observeManifests(rendered?.objects ?? session.input.objects, kinds),
-    ...listed,
-    ...runs,
-  ]);
+  const manifests = rendered?.objects ?? session.input.objects;
+  const observed = new Map([...observeManifests(manifests, kinds), ...listed, ...runs]);
   const startProblems = health?.startProblems ?? (await declaredProblems(session, tick, rendered));
+  const input = { kinds, observed, unresolved: rendered?.unresolved ?? unrenderedFiles(session), isLive };
   const coverage = assessCoverage(
     {
-      kinds,
-      observed,
+      ...input,
       entries: tick.reconciliation.entries,
       schedules: changeSet.schedules,
       health: health?.rows,
       startProblems,
-      unresolved: rendered?.unresolved ?? unrenderedFiles(session),
-      isLive,
       now,
       isSelected: (object) => isSelected(object, selection),
     },
@@ -168,7 +176,10 @@ async function assessSession(
   const unreadLists = tick.diagnostics.filter(({ code }) => code === 'ForecastUnreadable');
   // For a rendered repository, omit input problems: the rows already show those that affect backups.
   const inputProblems = rendered ? [] : session.input.diagnostics;
-  return toResult({ ...coverage, now, isLive, complete }, [
+  const suggestions = options.suggest
+    ? await readSuggestions(session, coverage.rows, input, manifests)
+    : undefined;
+  return toResult({ ...coverage, now, isLive, complete, suggestions }, [
     ...inputProblems,
     ...unreadLists,
     ...unreadableDataErrors(observed, kinds),
@@ -182,10 +193,13 @@ async function assessSession(
 async function assessRepository(
   ports: Ports,
   source: RepositorySource,
-  options: CommonOptions,
+  options: CoverageOptions,
 ): Promise<CoverageResult> {
   const settings = await readSettings(ports, options, 'manifests');
-  const collect = kindsNeededForCoverage([...ports.kinds, ...settings.forecastKinds]);
+  const collect = [
+    ...kindsNeededForCoverage([...ports.kinds, ...settings.forecastKinds]),
+    ...(options.suggest ? OPERATOR_KINDS : []),
+  ];
   const [repository] = await renderRepositories(ports, source, { ...settings, collect }, options);
   const { targets = [], unreached = [], isOpenEnded = false } = repository ?? {};
   const now: Instant = resolveNow(ports, options);
@@ -199,7 +213,10 @@ async function assessRepository(
       unresolved: target.unresolved,
       gapOf,
     };
-    results.push([target.name, await withSession(call, (session) => assessSession(session, rendered))]);
+    results.push([
+      target.name,
+      await withSession(call, (session) => assessSession(session, options, rendered)),
+    ]);
   }
   const joined = <T>(pick: (result: CoverageResult) => readonly T[]): T[] =>
     results.flatMap(([target, result]) =>
@@ -212,6 +229,7 @@ async function assessRepository(
       ...joined(({ unresolved }) => unresolved),
       ...(isOpenEnded ? unreached.map(toUnresolved) : []),
     ],
+    suggestions: options.suggest ? joined(({ suggestions = [] }) => suggestions) : undefined,
     complete: results.every(([, { complete }]) => complete),
   };
   const notes = report.unresolved.map(
@@ -243,11 +261,11 @@ async function assessRepository(
 export async function coverage(
   ports: Ports,
   store: StoreRef,
-  options: CommonOptions,
+  options: CoverageOptions,
 ): Promise<CoverageResult> {
   if (store.kind === 'capture')
     throw invalidOptions('a capture does not include all data: use manifests or a cluster');
   if (store.kind === 'directory' && store.manifests.kind === 'repository')
     return assessRepository(ports, store.manifests, options);
-  return withSession({ ports, ref: store, options }, assessSession);
+  return withSession({ ports, ref: store, options }, (session) => assessSession(session, options));
 }

@@ -4,6 +4,7 @@ import type { Tick } from '#app/tick/tick.ts';
 import { resolveBackupClass } from '#backups/api/backup-class.ts';
 import {
   annotatedParameters,
+  DEFAULT_ENCRYPTION_SECRET,
   endsEncryption,
   type Parameters,
   requiredEncryptionSecret,
@@ -18,9 +19,6 @@ import { memberAt, textAt } from '#core/object/value-at.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
 import type { ComparedSide } from '#review/diff/compare/lookup.ts';
 import { idOf } from './live-state.ts';
-
-/** The classes use a Secret of this name if it exists, even without the parameter. */
-const DEFAULT_SECRET = 'backup-encryption';
 
 /** Undefined if the Plan's class is unknown. */
 function parametersOf(plan: KubeObject, { observed }: Tick): Parameters | undefined {
@@ -39,7 +37,7 @@ function describeChange(before: Parameters, after: Parameters): { what: string; 
   const secret = requiredEncryptionSecret(before);
   if (endsEncryption(before) || requiredEncryptionSecret(after)) return undefined;
   if (endsEncryption(after)) {
-    const condition = secret ? '' : `, even if its namespace has the Secret ${DEFAULT_SECRET}`;
+    const condition = secret ? '' : `, even if its namespace has the Secret ${DEFAULT_ENCRYPTION_SECRET}`;
     return {
       what: `its backups are stored unencrypted${condition}`,
       fix: 'to encrypt them, remove the parameter encryption',
@@ -47,7 +45,7 @@ function describeChange(before: Parameters, after: Parameters): { what: string; 
   }
   if (secret === undefined) return undefined;
   return {
-    what: `its backups stop being encrypted and fail, unless its namespace has the Secret ${DEFAULT_SECRET}`,
+    what: `its backups stop being encrypted and fail, unless its namespace has the Secret ${DEFAULT_ENCRYPTION_SECRET}`,
     fix: `keep the parameter encryptionSecret with the value ${secret}, or set the parameter encryption to none`,
   };
 }

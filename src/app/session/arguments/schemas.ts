@@ -178,7 +178,7 @@ export const SIGNATURES = {
   ],
   validate: [{ manifests }, validate],
   status: [{ store }, { ...common, schedule: string, history: z.boolean() }],
-  coverage: [{ store }, common],
+  coverage: [{ store }, { ...common, suggest: boolean }],
   next: [{ store }, { ...common, schedule: string, count: number, windowSeconds: number, timeZone: string }],
   timeline: [
     { store },

@@ -10,6 +10,8 @@ import { ZALANDO } from './zalando.ts';
 
 const OPERATORS: readonly Operator[] = [CLOUDNATIVE_PG, CRUNCHY, MARIADB_OPERATOR, ZALANDO];
 
+export const OPERATOR_KINDS: readonly string[] = OPERATORS.map(({ kind }) => kind);
+
 function operatorOf(group: string, kind: string): Operator | undefined {
   return OPERATORS.find((one) => one.group === group && one.kind === kind);
 }

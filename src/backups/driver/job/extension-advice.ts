@@ -5,7 +5,14 @@ import { type Parameters, recordedParameters } from '#backups/api/parameters.ts'
 import { planNameOf } from '#backups/api/plan-backups.ts';
 import { type Application, applicationIn } from '#backups/api/reference.ts';
 import { PLAN } from '#backups/api/resources.ts';
-import { type Extension, extensionNamed, extensionOf, lacksExtension } from '#backups/database/extensions.ts';
+import {
+  type Extension,
+  extensionClassName,
+  extensionNamed,
+  extensionOf,
+  extensionValues,
+  lacksExtension,
+} from '#backups/database/extensions.ts';
 import { ALL_CLASSES } from '#backups/driver/stored/artifact-job.ts';
 import type { OrderInput } from '#core/kind/driver.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
@@ -14,7 +21,6 @@ import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';
 import { shell } from '#core/text/shell-quote.ts';
-import shippedClasses from './extension-classes.json' with { type: 'json' };
 
 interface ClassChoice {
   readonly application: Application;
@@ -24,10 +30,6 @@ interface ClassChoice {
   /** Undefined if it is not known, as for a hosted server. */
   readonly serverImage: string | undefined;
 }
-
-/** The chart's classes, for an installation that lacks them. */
-const SHIPPED: Readonly<Record<string, { readonly image: string; readonly defaultVersion: string }>> =
-  shippedClasses;
 
 function parametersOf(name: string, { findClass, application }: ClassChoice): Parameters | undefined {
   const entry = resolveBackupClass(findClass(name), application);
@@ -46,22 +48,14 @@ function settingsNote(name: string, choice: ClassChoice): string {
   return differs ? `, and give that class the parameters and pods of ${choice.className}` : '';
 }
 
-function valuesOf(name: string, { serverImage }: ClassChoice): string {
-  const shipped = SHIPPED[name];
-  const image = JSON.stringify((shipped?.image ?? serverImage ?? 'IMAGE').slice(0, 300));
-  const more = shipped ? `, defaultVersion: "${shipped.defaultVersion}"` : '';
-  const values = `\`backups: { classes: { ${name}: { type: postgres, image: ${image}${more} } } }\``;
-  return shipped || serverImage ? values : `${values}, with an IMAGE that has the extension,`;
-}
-
 /** @param extension undefined for one that is not known */
 export function extensionFix(extension: Extension | undefined, choice: ClassChoice): string {
-  const name = extension?.className ?? `postgres-${choice.application.name}`;
+  const name = extensionClassName(extension, choice.application);
   const image = parametersOf(name, choice)?.['image'];
   const isUsable = image !== undefined && !(extension && lacksExtension(image, extension));
   const move = `set the Plan's spec.backupClassName to ${name}${settingsNote(name, choice)}`;
   if (isUsable && name !== choice.className) return move;
-  return `add ${valuesOf(name, choice)} to the chart's values, and ${move}`;
+  return `add ${extensionValues(name, choice.serverImage)} to the chart's values, and ${move}`;
 }
 
 const NOT_AVAILABLE =

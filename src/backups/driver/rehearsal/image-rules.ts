@@ -9,6 +9,7 @@ import { type Engine, engineOf, protocolOf } from '#backups/database/engine.ts';
 import { extensionOf, lacksExtension } from '#backups/database/extensions.ts';
 import { containersIn, serverFor, serversOf } from '#backups/database/server.ts';
 import {
+  classFor,
   isFloating,
   isNewerVersion,
   majorOf,
@@ -31,11 +32,6 @@ const path = ['spec', 'backupClassName'];
 
 /** The oldest servers whose own programs the scripts work with. */
 const OLDEST: Partial<Record<Engine, number>> = { postgres: 13, redis: 6.2, mongodb: 4.4 };
-
-/** The chart's class that follows the version of this server. */
-function classFor({ engine, isValkey }: ServerImage): string | undefined {
-  return isValkey ? 'valkey' : engine;
-}
 
 /** Redis changes its data format in minor versions. A tag without one is the newest of its major version. */
 function hasSameFormat(own: string, server: string, { engine, isValkey }: ServerImage): boolean {

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { runOnObjects } from '#test/support/run-on-objects.ts';
+import { claim, deployment, mounting, planFor, secret, volsync } from './objects.ts';
+
+const now = '2026-11-30T10:00:00Z';
+const ONE_FILE = planFor('sqlite', { dataClaim: 'data', path: 'wiki.db' });
+
+function mountingOnly(subPath: string, name = 'app') {
+  const pod = mounting();
+  pod.containers[0].volumeMounts[0].subPath = subPath;
+  return { ...deployment({}, pod), metadata: { name, namespace: 'shop' } };
+}
+
+test.each([
+  ['a SQLite file', [deployment(), ...ONE_FILE], 'wiki.db'],
+  ['a directory', [deployment(), ...planFor('files', { path: 'uploads' })], 'uploads'],
+  ['the root', [deployment(), ...planFor('files', { dataClaim: 'data', path: '.' })], undefined],
+  ["the application's claim", [deployment(), ...planFor('files')], undefined],
+  ['the only subPath that is written', [mountingOnly('wiki'), ...planFor('files')], undefined],
+  ['one of two subPaths', [mountingOnly('wiki'), mountingOnly('wiki2', 'blog'), ...planFor('files')], 'wiki'],
+])('a Plan for %s protects the claim, or names its path', async (_title, objects, path) => {
+  const { json } = await runOnObjects(['coverage'], [claim(), ...objects], { now });
+  const partial = {
+    coverage: 'unknown',
+    message: expect.stringMatching(`only the path ${path};.* class files`),
+  };
+  expect(json.data).toMatchObject([path ? partial : { coverage: 'protected' }]);
+});
+
+test.each([
+  ['replaces VolSync', [volsync(), secret('r')], ONE_FILE, ['lost']],
+  ['replaces the class files', planFor('files'), ONE_FILE, ['lost']],
+  ['is removed', ONE_FILE, [], ['lost']],
+  ['is replaced by the class files', ONE_FILE, planFor('files'), []],
+  ['is added', [], ONE_FILE, []],
+])('if a Plan for one file %s, diff reports only a loss', async (_title, before, after, expected) => {
+  const data = [claim(), deployment()];
+  const argv = ['diff', '--fail-on', 'unprotected'];
+  const { json, code } = await runOnObjects(argv, [...data, ...after], { now, base: [...data, ...before] });
+  expect((json.coverage ?? []).map(({ change }) => change)).toEqual(expected);
+  expect(code === 0).toBe(expected.length === 0);
+});

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { LAYOUTS } from '#test/support/layouts.ts';
+import { runOnObjects } from '#test/support/run-on-objects.ts';
+import { chartObjects } from '#test/system/strategies/contract/site.ts';
+import { describeWith } from '#test/system/strategies/pods.ts';
+import { claim, deployment, secret } from './objects.ts';
+
+const now = '2026-11-30T10:00:00Z';
+
+describeWith(['helm'], "with the chart's classes", () => {
+  test.each(['bitnami-postgresql', 'bitnami-mariadb', 'redis-ha', 'cloudnative-pg', 'zalando'])(
+    'the Plans for the layout %s and a claim are valid, protect both, and leave nothing to suggest',
+    async (layout) => {
+      const { objects } = LAYOUTS.find(({ name }) => name === layout);
+      const application = deployment();
+      const given = [...(await chartObjects({})), ...objects, claim(), application, secret('backup-s3')];
+      const { json } = await runOnObjects(['coverage', '--suggest'], given, { now });
+      const all = [...given, ...json.suggestions.flatMap(({ plan }) => plan ?? [])];
+      expect(all.length - given.length).toBe(2);
+      const { code, stderr } = await runOnObjects(['validate', '-o', 'text'], all, { now });
+      expect([code, stderr.match(/^warning.*/gm)]).toEqual([0, null]);
+      expect((await runOnObjects(['coverage', '--suggest'], all, { now })).json).toMatchObject({
+        data: [{ coverage: 'protected' }, { coverage: 'protected' }],
+        suggestions: [],
+      });
+    },
+  );
+});
