@@ -18,6 +18,7 @@ export interface Application {
   readonly name: string;
   readonly objects: () => readonly object[];
   readonly secrets?: () => object;
+  readonly sql?: (text: string) => Promise<string>;
   readonly claims?: object;
   readonly images?: object;
   /** Leaves the state after the loss of the volume and a new migration. */
@@ -26,9 +27,10 @@ export interface Application {
   readonly state: () => Promise<unknown>;
 }
 
-function inSql(sql, emptyServer): Pick<Application, 'lose' | 'insert' | 'state'> {
-  const forTables = (statement) => sql(TABLES.map(statement).join(';\n').concat(';'));
+function inSql(sql, emptyServer, tables = TABLES) {
+  const forTables = (statement) => sql(tables.map(statement).join(';\n').concat(';'));
   return {
+    sql,
     async lose() {
       await emptyServer();
       await sql('CREATE TABLE migrations (version int); INSERT INTO migrations VALUES (1), (2), (3);');
@@ -50,7 +52,7 @@ function onServer(name: string, className: string, variable: string, port: () =>
   return { name, objects, secrets };
 }
 
-export function postgres(services): Application {
+export function postgres(services, tables = TABLES): Application {
   async function emptyServer() {
     await services.losePostgres();
     await services.sql('CREATE DATABASE app');
@@ -62,7 +64,7 @@ export function postgres(services): Application {
       'POSTGRES_PASSWORD',
       () => services.secrets['orders-backup'].PGPORT,
     ),
-    ...inSql((text) => services.sql(text, 'app'), emptyServer),
+    ...inSql((text) => services.sql(text, 'app'), emptyServer, tables),
   };
 }
 
@@ -111,20 +113,20 @@ export async function mysql(format: 'mariadb' | 'mysql', resources): Promise<App
   };
 }
 
-export async function sqlite({ directory }): Promise<Application> {
+export async function sqlite({ directory }, name = 'sqlite', tables = TABLES): Promise<Application> {
   const data = await directory();
   const sql = async (input: string) =>
     (await execa('env', [...UNPRIVILEGED, 'sqlite3', '-bail', 'app.db'], { input, cwd: data, env: { PATH } }))
       .stdout;
   return {
-    name: 'sqlite',
+    name,
     objects: () => [
-      { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data' }, spec: CLAIM },
-      databaseWorkload('sqlite', 'UNUSED'),
-      plan('sqlite', 'sqlite', { dataClaim: 'data', path: 'app.db' }),
+      { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name }, spec: CLAIM },
+      databaseWorkload(name, 'UNUSED'),
+      plan(name, 'sqlite', { dataClaim: name, path: 'app.db' }),
     ],
-    claims: { data },
-    ...inSql(sql, () => rm(join(data, 'app.db'), { force: true })),
+    claims: { [name]: data },
+    ...inSql(sql, () => rm(join(data, 'app.db'), { force: true }), tables),
   };
 }
 

@@ -25,6 +25,16 @@ import {
 const GUIDE = readFileSync('docs/backups/disaster-recovery.md', 'utf8');
 const [RESTORE, DRILL] = GUIDE.match(/(?<=minutehand )restore --lost .*/g);
 const TIMEOUT = 1_800_000;
+/** The third table has the migrations. */
+const TWO_TABLES = ['threads', 'comments'];
+
+/** The application's workload under the name "staging", with a Service of its own. */
+function stagingOf({ name, objects }: Application): object[] {
+  const workload = JSON.parse(JSON.stringify(objects()[0]).replaceAll(`"${name}`, '"staging'));
+  workload.spec.template.spec.containers[0].image = name;
+  const spec = { selector: workload.spec.selector.matchLabels, ports: [{ port: 3306 }] };
+  return [workload, { apiVersion: 'v1', kind: 'Service', metadata: { name: 'staging' }, spec }];
+}
 
 async function startSite() {
   const resources = await openResources(onTestFinished);
@@ -113,6 +123,84 @@ function define() {
         expect(rowOf(upgraded).message).not.toContain('same data directory');
         await cluster.lose();
       }
+    },
+    TIMEOUT,
+  );
+
+  test(
+    'restores a lost SQLite file of three tables, and leaves a vacuumed survivor and a RestoreJob from Git alone',
+    async () => {
+      const { resources, storage } = await startSite();
+      const all = [await sqlite(resources, 'lost', TWO_TABLES), await sqlite(resources, 'kept', TWO_TABLES)];
+      const [lost, kept] = all;
+      for (const one of all) await one.lose().then(() => one.insert(1, 8));
+      await kept.insert(1000, 20_000);
+      await kept.sql(TWO_TABLES.map((name) => `DELETE FROM ${name} WHERE id >= 1000;`).join(''));
+      const old = await clusterWith(all, storage);
+      await old.night(1);
+      const { backups } = await old.json('get backups -n shop');
+      await old.lose();
+      const original = await lost.state();
+      await lost.lose();
+      await kept.insert(100, 1).then(() => kept.sql('VACUUM'));
+      const survived = await kept.state();
+
+      const cluster = await rebuild(all, storage);
+      const backupRef = { name: backups.find(({ plan }) => plan === 'kept').name };
+      const apiVersion = 'backups.cozystack.io/v1alpha1';
+      await cluster.apply([
+        { apiVersion, kind: 'RestoreJob', metadata: { name: 'left' }, spec: { backupRef } },
+      ]);
+      const { stderr } = await cluster.complete('restore --lost -A --yes --wait 1h', 3);
+      expect(stderr).toMatch(/Plan shop\/kept: the application has probably survived/);
+      expect(await statesOf(all)).toEqual([original, survived]);
+      const left = (await cluster.items('restorejobs')).find(({ metadata }) => metadata.name === 'left');
+      expect(left.status).toMatchObject({
+        phase: 'Pending',
+        conditions: [{ reason: 'RestorePredatesBackup' }],
+      });
+    },
+    TIMEOUT,
+  );
+
+  test(
+    'is not needed if PostgreSQL with three tables loses only its volume, because the alert has the command',
+    async () => {
+      const { services, storage } = await startSite();
+      const application = postgres(services, TWO_TABLES);
+      await application.lose().then(() => application.insert(1, 8));
+      const original = await application.state();
+      const cluster = await clusterWith([application], storage);
+      await cluster.night(1);
+      await application.lose();
+      await cluster.night(2);
+      const [, command] = /2 of the 3 tables .*? run minutehand (restore [^,;"]*)/.exec(
+        JSON.stringify(cluster.alerts()),
+      );
+      await cluster.complete(`${command} --wait 1h --yes`);
+      expect(await application.state()).toEqual(original);
+    },
+    TIMEOUT,
+  );
+
+  test(
+    "never follows a copy of the original's Secret from staging to the original",
+    async () => {
+      const { resources, storage } = await startSite();
+      const application = await mysql('mariadb', resources);
+      await application.lose().then(() => application.insert(1, 8));
+      const staging = { ...application, name: 'staging', objects: () => stagingOf(application) };
+      staging.secrets = () => ({ 'staging-login': application.secrets()['mariadb-login'] });
+      const cluster = await clusterWith([application, staging], storage);
+      await cluster.night(1);
+      await application.insert(100, 1);
+      const current = await application.state();
+      const { stdout } = await cluster.complete(
+        'restore plan/mariadb -n shop --target StatefulSet/staging --yes --wait 1h',
+        3,
+      );
+      expect(stdout).toMatch(/outcome: unchanged.*--parameter service=staging/);
+      expect(await application.state()).toEqual(current);
     },
     TIMEOUT,
   );

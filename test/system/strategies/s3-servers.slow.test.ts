@@ -178,9 +178,9 @@ describeWith(['minio', 'mc', 'rclone', 'busybox'], 'S3 servers', async () => {
         await setTimeout(1000);
         const TIME = `${new Date().toISOString().slice(0, 19)}Z`;
         await setTimeout(1000);
+        await expect(mc(`rm --versions --force ${deleted.path}`)).rejects.toThrow(/WORM/);
         expect(await deleted.remove(overwritten.line('listing'))).toMatchObject({ exitCode: 0 });
         await mc(`cp policy.json ${overwritten.path}`);
-        await expect(mc(`rm --versions --force ${deleted.path}`)).rejects.toThrow(/WORM/);
         expect((await deleted.run('restoreTemplate')).message).toContain(
           'A versioned bucket may still have it',
         );
