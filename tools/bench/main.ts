@@ -8,6 +8,7 @@ import { calendarSections } from './calendars.section.ts';
 import { cleanupSection } from './cleanup.section.ts';
 import { COMMAND_ROWS, COMMAND_SIZES, COMMAND_STORES, commandsSection } from './commands/commands.section.ts';
 import { cronJobsSection } from './cron-jobs.section.ts';
+import { filesSections } from './files.section.ts';
 import { healthSection } from './health.section.ts';
 import { historySections } from './history.section.ts';
 import { inClusterSection } from './in-cluster.section.ts';
@@ -34,7 +35,7 @@ import { waitsSection } from './waits.section.ts';
 /*
  * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [--rows A,B] [--baseline BUNDLE] [SECTION...]
  * One table of medians; without names every section runs.
- * --size scales cron-jobs, the default tick of commands, the sections of databases, health and the history sections. --rounds applies to action, calendars, validate and the last four, and --namespaces
+ * --size scales cron-jobs, the default tick of commands, the sections of databases and files, health and the history sections. --rounds applies to action, calendars, validate and the last four, and --namespaces
  * to the history sections. All three apply to backups, --rounds to the repository sections, and --size to repository-helm.
  * --rows selects rows of network, and --rounds is the number of its idle ticks and status runs.
  * In commands, --rows selects commands by their first word, and --sizes A,B and --stores A,B select the inputs.
@@ -105,6 +106,7 @@ const SECTIONS: readonly Section[] = [
   postgresPodsSection(size),
   mariadbSection(size, rounds, baseline),
   talliesSection(rounds, baseline),
+  ...filesSections(size, rounds),
   scaleSection(baseline),
   healthSection({ schedules: Math.ceil(10_000 * size), rounds, baseline }),
 ];

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { chmod, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { type PodSpec, runContainers, type Secrets } from '#test/cluster/backups/container.ts';
+import { type Claims, type PodSpec, runContainers, type Secrets } from '#test/cluster/backups/container.ts';
 import { podOf } from '#test/system/strategies/pod-of.ts';
 import type { NamedBuild } from './section.ts';
 import type { TimedSubjects } from './turns.ts';
@@ -24,6 +24,8 @@ export interface BenchApplication {
   /** The PATH of the database's image. */
   readonly path: string;
   readonly secrets: (user: string | undefined) => Secrets;
+  /** The directory of the application's claim, for a class that mounts it. */
+  readonly dataOf?: (template: Template) => string;
 }
 
 export type Template = 'template' | 'verifyTemplate' | 'restoreTemplate';
@@ -53,12 +55,12 @@ export async function writableDirectory(prefix: string): Promise<string> {
 
 /** Reads the strategy from the checkout that has the bundle, and gives it a volume of its own. */
 export async function podsOf(
-  { strategy, extension, format, root, path, secrets }: BenchApplication,
+  { strategy, extension, format, root, path, secrets, dataOf }: BenchApplication,
   { bundle, suffix }: NamedBuild,
 ): Promise<StrategyPods> {
   const manifest = join(bundle, '../../examples/strategies', `${strategy}.yaml`);
   const { spec } = parse(readFileSync(manifest, 'utf8'));
-  const claims = { backups: await writableDirectory(join(root, 'volume-')) };
+  const claims: Claims = { backups: await writableDirectory(join(root, 'volume-')) };
   const names = { Name: 'db', Namespace: 'shop', Record: '{}' };
   let uid = '';
   let sizes = { SizeBytes: 0, DataBytes: 0 };
@@ -66,7 +68,12 @@ export async function podsOf(
   function render(template: Template, check = ''): PodSpec {
     const Artifact = { URI: `pvc://backups/shop/db.${uid.slice(0, 8)}.${extension}`, ...sizes };
     const variables = {
-      Parameters: { claim: 'backups', restoreMode: 'exact', ...(format && { format, image: format }) },
+      Parameters: {
+        claim: 'backups',
+        restoreMode: 'exact',
+        ...(format && { format, image: format }),
+        ...(dataOf && { dataClaim: 'data' }),
+      },
       ...(format && { Format: format }),
       Release: names,
       BackupJob: { ...names, UID: uid },
@@ -103,6 +110,7 @@ export async function podsOf(
       await rm(join(claims.backups, 'shop'), { recursive: true, force: true });
       uid = randomUUID();
     }
+    if (dataOf) claims.data = dataOf(template);
     const work = await writableDirectory(join(root, 'work-'));
     const stop = watch?.(work);
     const { milliseconds, message } = await runPod(render(template, check), work, user).finally(stop);

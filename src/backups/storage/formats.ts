@@ -30,7 +30,7 @@ export function isFilesClass(parameters: Parameters): boolean {
 }
 
 export const SWITCH_TO_FILES =
-  "remove backups.classes.files from the chart's values, or delete that BackupClass; the built-in class also restores the archives of tar -cz";
+  "remove backups.classes.files from the chart's values, or run minutehand install --set backups.classes.files.type=files,backups.classes.files.image=,backups.classes.files.parameters=null; the built-in class also restores the archives of tar -cz";
 
 /** The dump command that the manual gave for a directory up to 0.11.0. */
 const PLAIN_TAR = 'tar -cz -C "$DATA_PATH" .';

@@ -3,6 +3,7 @@ import { defineBackups } from './scenarios/backups.ts';
 import { defineCancelledRestore } from './scenarios/cancelled-restore.ts';
 import { defineExport } from './scenarios/export.ts';
 import { createBrokenSchedules, defineFailures } from './scenarios/failures.ts';
+import { defineFiles } from './scenarios/files.ts';
 import { defineFirstSteps } from './scenarios/first-steps.ts';
 import { defineHandover } from './scenarios/handover.ts';
 import { defineManagedJobs } from './scenarios/managed-jobs.ts';
@@ -35,6 +36,7 @@ describe('a release with an own image', () => {
     describe('Redis to a volume', () => defineBackups(REDIS));
     describe('MariaDB', () => defineBackups(MARIADB));
     describe('SQLite', () => defineBackups(SQLITE));
+    describe('files', defineFiles);
     describe('notifications', defineFailures);
   });
   // This comes last, because it leaves failed ticks behind.

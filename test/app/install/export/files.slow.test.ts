@@ -57,6 +57,12 @@ describe.skipIf(!HELM)('install --export (needs helm)', { timeout: 120_000 }, ()
     });
   });
 
+  test('a class files of the user gets a warning that says how to switch', async () => {
+    const classes = '{ files: { type: command, image: debian, parameters: { dump: tar -cz . } } }';
+    const { stderr } = await runExport(await withValues(BACKUPS.replace(' }', `, classes: ${classes} }`)));
+    expect(stderr).toMatch(/your class files hides the built-in one.*remove backups.classes.files/);
+  });
+
   test("kept.yaml has the chart's CRDs, protected from pruning, and Flux updates only our own", async () => {
     const [namespace, ...crds] = objectsIn(await firstExport(), 'kept');
     for (const { metadata } of [namespace, ...crds])

@@ -26,6 +26,8 @@ const DEBIAN = [
   // The database images.
   'bash coreutils dash diffutils findutils grep libc-bin gzip mawk postgresql-17 redis-server sed sqlite3 tar',
   'mariadb-server-core mariadb-client hostname',
+  // Node, for the class files.
+  'libatomic1 libstdc++6',
   // The control plane. The etcd of conda-forge is too old.
   'etcd-server',
 ].flatMap((line) => line.split(' '));

@@ -1,9 +1,9 @@
 #!/bin/sh
 # Makes the guest's root directory, with the files of the stand-in images in /images.
-# Usage: assemble.sh DEBIAN_ROOT CONDA_BIN ROOT
+# Usage: assemble.sh DEBIAN_ROOT CONDA_BIN ROOT NODE
 set -eu
 umask 022
-here=${0%/*} debian=$1 bin=$2 root=$3
+here=${0%/*} debian=$1 bin=$2 root=$3 node=$4
 cp -a "$debian" "$root"
 cd "$root"
 rm -rf boot usr/bin/etcd usr/share/doc usr/share/locale usr/share/man usr/lib/postgresql/*/lib/bitcode \
@@ -22,6 +22,7 @@ chroot . depmod "$(ls usr/lib/modules)"
 
 mkdir -p images/debian images/busybox/bin images/busybox/etc
 cp -al bin sbin lib lib64 etc usr images/debian
+cp "$node" images/debian/usr/bin/node
 mkdir -m 1777 images/debian/tmp images/busybox/tmp
 cp usr/bin/busybox images/busybox/bin
 chroot images/busybox /bin/busybox --install -s /bin
