@@ -34,7 +34,7 @@ export interface RestoreDestination {
 }
 
 /** Spells equal paths in one way. The root of the claim is ".". */
-function pathOf({ path = '' }: Parameters): string {
+export function pathOf({ path = '' }: Parameters): string {
   const parts = path.split('/').filter((part) => part !== '' && part !== '.');
   return parts.join('/') || '.';
 }

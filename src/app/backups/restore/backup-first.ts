@@ -91,11 +91,12 @@ function parametersOf(
   plan: KubeObject,
   overrides: Parameters = {},
 ): Parameters {
+  const isOwnPlan = plan.metadata.name === backup.plan && isOfSameApplication(plan, backup.object);
   const usesRecord = plan.metadata.name !== backup.plan && isOfSameApplication(plan, backup.object);
   return {
     ...(usesRecord && locationParameters(recordedParameters(backup.object))),
     ...overrides,
-    ...location,
+    ...(!isOwnPlan && location),
   };
 }
 

@@ -20,6 +20,7 @@ import {
 } from '#backups/restore/restore-choice.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import { restorePointOf } from '#backups/restore/restore-point.ts';
+import { holdSeparateData } from '#backups/restore/separate-data.ts';
 import { unknownEarlierBackups } from '#backups/storage/earlier-backups.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import { type Referents, referentsOf } from '#core/model/referents.ts';
@@ -189,11 +190,21 @@ function applicationId(object: KubeObject): string {
   return canonicalJson([object.metadata.namespace, applicationIn(object)]);
 }
 
-/** Two restores must not write to one application at once, so a person chooses between them. */
-function withOnePerApplication(all: readonly Selected[]): readonly Selected[] {
-  const groups = Map.groupBy(all, (one) => (one.backup ? applicationId(one.backup.object) : one));
-  return [...groups.values()].flatMap((group) => {
-    if (group.length === 1) return group;
+function areAlternatives(a: RestorePoint | undefined, b: RestorePoint | undefined, referents: Referents): boolean {
+  if (a === undefined || b === undefined) return false;
+  return applicationId(a.object) === applicationId(b.object) && !holdSeparateData(a, b, referents);
+}
+
+/** One restore would overwrite the other's data, so a person chooses between them. */
+function withoutAlternatives(all: readonly Selected[], referents: Referents): readonly Selected[] {
+  const groups: Selected[][] = [];
+  for (const one of all) {
+    const [first, ...others] = groups.filter((group) => group.some(({ backup }) => areAlternatives(backup, one.backup, referents)));
+    if (first) first.push(...others.flatMap((group) => group.splice(0)), one);
+    else groups.push([one]);
+  }
+  return groups.flatMap((group) => {
+    if (group.length <= 1) return group;
     const backups = group.flatMap(({ backup }) => backup ?? []);
     const candidates = backups.map((backup) => ({
       backup,
@@ -201,6 +212,13 @@ function withOnePerApplication(all: readonly Selected[]): readonly Selected[] {
     }));
     return [{ ...(group[0] as Selected), ...NO_CHOICE, newer: undefined, candidates }];
   });
+}
+
+/** Whether a named Backup replaces the choice for a Plan. */
+function settles(backup: RestorePoint, plan: KubeObject, referents: Referents): boolean {
+  if (applicationId(backup.object) !== applicationId(plan)) return false;
+  const own = knownBackupsOf(referents, backup.key.namespace, plan.metadata.name).map(restorePointOf);
+  return own.length === 0 || !own.every((one) => holdSeparateData(backup, one, referents));
 }
 
 /** Warns if a named Backup may lack data. `prepareRestore` reports missing files and failed tests. */
@@ -224,20 +242,18 @@ export async function selectBackups(
   filter: ChoiceFilter,
 ): Promise<readonly Selected[]> {
   const named: Selected[] = [];
-  const settled = new Set<string>();
   for (const name of subjects.backups) {
     const backup = await findReadyBackup(session, name);
     named.push({ ...NO_CHOICE, namespace: backup.key.namespace, plan: backup.plan, backup, isNamed: true });
-    settled.add(applicationId(backup.object));
   }
   const namedBackups = named.flatMap(({ backup }) => backup ?? []);
   const allPlans = await findPlans(session, subjects.plans);
   const namedPlans = typeof subjects.plans === 'string' ? [] : allPlans;
   checkContextNamespace(session, [...namedBackups.map(({ key }) => key), ...namedPlans.map(keyOf)]);
   await warnOfVerdicts(session, namedBackups);
-  const plans = allPlans.filter((plan) => !settled.has(applicationId(plan)));
   const types = allPlans.length === 0 ? [] : [PLAN, BACKUP, RESTORE_JOB];
   const referents = referentsOf(await listTypes(session, types, () => inNamespacesOf(allPlans.map(keyOf))));
+  const plans = allPlans.filter((plan) => !namedBackups.some((one) => settles(one, plan, referents)));
   const chosen = plans.map((plan) => selectForPlan(plan, session, referents, filter));
   const hasBackup = ({ metadata }: KubeObject): boolean =>
     knownBackupsOf(referents, metadata.namespace ?? '', metadata.name).length > 0;
@@ -245,5 +261,5 @@ export async function selectBackups(
   if (named.length === 0 && !plans.some(hasBackup)) return chosen;
   const input = { referents, settings: session.settings, now: session.now };
   const judged = [...named, ...chosen].map((one) => withLoss(one, allPlans, subjects.plans, input, filter));
-  return withOnePerApplication(judged);
+  return withoutAlternatives(judged, referents);
 }
