@@ -91,7 +91,8 @@ async function filesClass(root: string, source: string, target: string): Promise
     dataOf,
   };
   const pods = await podsOf(application, { bundle: BUNDLE, suffix: '' });
-  const { peak, watch } = podUsage();
+  const { peak, watch: watchWithin } = podUsage();
+  const watch = (work: string): (() => void) => watchWithin(work, root);
   return {
     subject: 'the class files',
     backUp: () => cpuOf(() => pods.run('template', { watch })),

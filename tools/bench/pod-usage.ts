@@ -53,18 +53,19 @@ function repeat(milliseconds: number, measure: () => void): () => void {
 export interface PodUsage {
   /** The largest samples, in bytes. */
   readonly peak: { disk: number; memory: number };
-  readonly watch: (directory: string) => () => void;
+  /** @param around the directory within which the pod's processes work */
+  readonly watch: (directory: string, around?: string) => () => void;
 }
 
 export function podUsage(): PodUsage {
   const peak = { disk: 0, memory: 0 };
-  function watch(directory: string): () => void {
+  function watch(directory: string, around = directory): () => void {
     const stopDisk = repeat(DISK_MILLISECONDS, () => {
       // A scan can count a file both before and after it has moved.
       peak.disk = Math.max(peak.disk, Math.min(diskBytes(directory), diskBytes(directory)));
     });
     const stopMemory = repeat(MEMORY_MILLISECONDS, () => {
-      peak.memory = Math.max(peak.memory, memoryBytes(directory));
+      peak.memory = Math.max(peak.memory, memoryBytes(around));
     });
     return () => {
       stopDisk();

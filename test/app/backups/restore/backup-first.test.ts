@@ -5,6 +5,7 @@ import { restoreMany } from '#app/backups/restore/restore-many.ts';
 import { PLAN } from '#backups/api/resources.ts';
 import { isOpenOrder } from '#backups/restore/open-restores.ts';
 import { nodePorts } from '#node-ports.ts';
+import { backupJob } from '#test/backups/driver/support/given.ts';
 import { nameOf } from '#test/backups/driver/support/site.ts';
 import { modeOf, SHIPPED, StorageCluster, variablesOf } from '#test/backups/driver/support/storage-site.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -350,10 +351,9 @@ async function withTwoClaims(replicas: number) {
     site.put({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name, namespace: 'shop' } });
   const annotations = { 'minutehand.dev/parameter.dataClaim': 'b' };
   site.put({ ...site.first('Plan'), metadata: { name: 'second', namespace: 'shop', annotations } });
-  await site.tick();
-  site.nextDay();
-  await site.work();
-  return site;
+  const spec = { ...site.first('Plan').spec, schedule: undefined, planRef: { name: 'second' } };
+  site.put(backupJob({}, { metadata: { name: 'second-1-manual' }, spec }));
+  return site.backUp();
 }
 
 test.concurrent('one command restores both claims of an application, each after its own undo Backup', async () => {
