@@ -46,7 +46,7 @@ function lowPointText({ at, database, tally, isAmount }: LowPoint): string {
 
 /** The numbers that have a floor, besides the rows. */
 function amountsOf({ contents }: RestorePoint): Readonly<Record<string, number | undefined>> {
-  return { liveBytes: contents?.liveBytes };
+  return { liveBytes: contents?.liveBytes, files: contents?.files?.count };
 }
 
 /** The annotation's texts. Each reader skips those that are not in its form. */

@@ -25,5 +25,7 @@ export function holdSeparateData(a: RestorePoint, b: RestorePoint, referents: Re
   const [ofA, ofB] = [parametersOf(a, referents), parametersOf(b, referents)];
   const engines = [engineOf(a.strategy.name, ofA, 'dump'), engineOf(b.strategy.name, ofB, 'dump')];
   if (!engines.every(({ isShipped }) => isShipped)) return false;
-  return engines.every(({ engine }) => isOnClaim(engine)) ? areSeparatePlaces(ofA, ofB) : hasUnrelatedContents(a, b);
+  return engines.every(({ engine }) => isOnClaim(engine))
+    ? areSeparatePlaces(ofA, ofB)
+    : hasUnrelatedContents(a, b);
 }

@@ -103,7 +103,7 @@ function treesOf(depth: number): fc.Arbitrary<Tree> {
           },
         ]),
   );
-  const time = fc.double({ min: -1e6, max: 4e9, noNaN: true });
+  const time = fc.integer({ min: -1e8 }).map((seconds) => seconds * 1.0000001);
   return fc.uniqueArray(fc.tuple(NAMES, entry, time), {
     maxLength: 6,
     size: 'max',

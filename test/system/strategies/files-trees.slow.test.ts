@@ -46,7 +46,7 @@ describeWith(['tar', 'zstd'], 'random trees', async () => {
       await execa('tar', ['--zstd', '-xpf', dump, '-C', empty]);
       expect(treeAt(empty)).toEqual(original);
     });
-    await fc.assert(property, { numRuns: 3 * RANDOM_FACTOR });
+    await fc.assert(property, { numRuns: 3 * RANDOM_FACTOR, endOnFailure: true });
   });
 
   test.runIf(IS_LONG)("what the Backup's or today's exclude matches stays as it is", async () => {
@@ -73,7 +73,7 @@ describeWith(['tar', 'zstd'], 'random trees', async () => {
         new Map(expected as [string, string][]),
       );
     });
-    await fc.assert(property, { numRuns: 3 * RANDOM_FACTOR });
+    await fc.assert(property, { numRuns: 3 * RANDOM_FACTOR, endOnFailure: true });
   });
 
   const file = (seed: number) => ({ kind: 'file', mode: 0o444, size: 9, seed }) as const;

@@ -39,7 +39,7 @@ async function checkArchive(): Promise<void> {
 
 async function runCheck(command: string): Promise<void> {
   mkdirSync('files/new', { recursive: true });
-  await unpack(DUMP, 'files', () => false);
+  await unpack(DUMP, 'files');
   // The output may quote the files, so it goes only to the pod's log.
   const { status } = spawnSync('bash', ['-eo', 'pipefail', '-c', command], {
     cwd: 'files/new',

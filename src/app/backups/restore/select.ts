@@ -190,7 +190,11 @@ function applicationId(object: KubeObject): string {
   return canonicalJson([object.metadata.namespace, applicationIn(object)]);
 }
 
-function areAlternatives(a: RestorePoint | undefined, b: RestorePoint | undefined, referents: Referents): boolean {
+function areAlternatives(
+  a: RestorePoint | undefined,
+  b: RestorePoint | undefined,
+  referents: Referents,
+): boolean {
   if (a === undefined || b === undefined) return false;
   return applicationId(a.object) === applicationId(b.object) && !holdSeparateData(a, b, referents);
 }
@@ -199,7 +203,9 @@ function areAlternatives(a: RestorePoint | undefined, b: RestorePoint | undefine
 function withoutAlternatives(all: readonly Selected[], referents: Referents): readonly Selected[] {
   const groups: Selected[][] = [];
   for (const one of all) {
-    const [first, ...others] = groups.filter((group) => group.some(({ backup }) => areAlternatives(backup, one.backup, referents)));
+    const [first, ...others] = groups.filter((group) =>
+      group.some(({ backup }) => areAlternatives(backup, one.backup, referents)),
+    );
     if (first) first.push(...others.flatMap((group) => group.splice(0)), one);
     else groups.push([one]);
   }

@@ -363,7 +363,10 @@ test.concurrent('one command restores both claims of an application, each after 
   expect(code, stderr).toBe(0);
   const modes = site.ran.slice(before).filter((mode) => mode !== 'check');
   expect(modes).toEqual(['backup', 'restore', 'backup', 'restore']);
-  expect(site.restoredBackups()).toEqual([expect.stringMatching(/^nightly-/), expect.stringMatching(/^second-/)]);
+  expect(site.restoredBackups()).toEqual([
+    expect.stringMatching(/^nightly-/),
+    expect.stringMatching(/^second-/),
+  ]);
 });
 
 test.concurrent('a restore of files under a running application is refused before its undo Backup', async () => {
