@@ -53,7 +53,7 @@ export const ONLY_LONG = files(
   'system/strategies/{back-ends,disk,files,named-stores,s3-servers}.slow',
   'system/strategies/contract/{*-replicas,postgres-*,mysql-{accounts,values,vector},timescale}.slow',
   'system/strategies/layouts/layouts.slow',
-  'cluster/backups/{every-engine,hosted,lost-backups,major-upgrade,round-trip}',
+  'cluster/backups/{every-engine,hosted,lost-backups,major-upgrade,missing-database,round-trip}',
   'cluster/chart-life/{crd-owners,upgrades}',
   'cluster/disaster/{emptied,guides,second-store,survivors}',
   'cluster/{bad-day/*,soak/*,built-in-controller,faults}',

@@ -31,19 +31,6 @@ describeWith(['helm', 'rclone', 'busybox'], 'PostgreSQL', async () => {
     describeContract('postgres-17', engine, directory);
     if (!IS_LONG) return;
 
-    test('a dropped database that the Plan names is missing from the next Backup, which has the other', async () => {
-      const db = await Database.on(packaged, 'the administrator');
-      await packaged.sql('CREATE DATABASE more');
-      const site = await backUp(db, { databases: 'app,more' });
-      await packaged.sql('DROP DATABASE more');
-      expect(await site.take()).toMatchObject({ ok: true });
-      expect(site.newest().contents).toMatchObject({
-        databases: ['app'],
-        missing: [expect.stringContaining('The server has no database more.')],
-      });
-      expect((await site.health()).state).toBe('failing');
-    });
-
     test('an empty database beside another is failing, until the Plan names it', async () => {
       const db = await Database.on(operated, OWNER, '');
       await operated.sql('CREATE DATABASE photos');
