@@ -28,3 +28,11 @@ test('every script is in a shipped strategy', () => {
 test('only shared/fail.sh defines fail', () => {
   expect(PATHS.filter((path) => /^\s*fail\(\)/m.test(SCRIPTS[path]))).toEqual(['shared/fail.sh']);
 });
+
+// kubectl and Argo CD store it as Go's JSON, which has six characters for each of <, > and &.
+test('each strategy fits into the annotation of a client-side apply', () => {
+  for (const strategy of shippedStrategies()) {
+    const bytes = Buffer.byteLength(JSON.stringify(strategy).replace(/[<>&]/g, '\\u003c'));
+    expect(bytes, strategy.metadata.name).toBeLessThan(256 * 1024 - 1024);
+  }
+});
