@@ -261,6 +261,27 @@ test("the pods have the application's constraints, and a backup follows a runnin
   expect(backUp({ spec: { replicas: 1 } }).pod.affinity).toEqual({});
 });
 
+test("the class's settings change neither the group of the files, nor the Plan's user, nor what a restore repels", () => {
+  const own = {
+    securityContext: { runAsUser: 5, fsGroup: 5 },
+    tolerations: [{ key: 'backups' }],
+    affinity: { podAntiAffinity: { [REQUIRED]: [] } },
+  };
+  const ofClass = { ...FILES, 'minutehand.dev/job': JSON.stringify({ pod: own }) };
+  const { pod } = backUp({
+    ofClass,
+    pod: { tolerations: [{ key: 'wiki' }] },
+    parameters: { runAsUser: '7' },
+  });
+  const { runAsUser, fsGroup } = pod.securityContext;
+  expect([runAsUser, fsGroup, pod.tolerations]).toEqual([
+    7,
+    undefined,
+    [{ key: 'wiki' }, { key: 'backups' }],
+  ]);
+  expect(restore({ ofClass }).pod.affinity.podAntiAffinity[REQUIRED]).toHaveLength(1);
+});
+
 test("a restore repels the application's pods, but not its database, which the selector matches too", () => {
   const { pod, job } = restore({ pods: [podWith('db-0', { app: 'wiki', component: 'db' }, [])] });
   const matchExpressions = [{ key: 'component', operator: 'NotIn', values: ['db'] }];

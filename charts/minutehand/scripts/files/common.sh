@@ -4,7 +4,8 @@
 # Reads and leaves nothing else.
 . "${0%/*}/../shared/fail.sh"
 
-command -v node >/dev/null || fail 'The image of the class files has no node. Use docker.io/library/node:26-trixie-slim.'
+command -v node >/dev/null ||
+  fail 'The image of the class files has no node. Use docker.io/library/node:26-trixie-slim.'
 
 # The cache saves each further program the parsing of the types.
 run_node() { # PROGRAM [ARGUMENT...]

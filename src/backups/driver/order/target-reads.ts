@@ -7,6 +7,7 @@ import { engineOf } from '#backups/database/engine.ts';
 import type { TargetSource } from '#backups/database/target.ts';
 import { jobSettingsOf } from '#backups/driver/job/pod-settings.ts';
 import type { JobBackupStrategySpec } from '#backups/driver/strategy.ts';
+import { withFittedSettings } from '#backups/driver/templates/files-pod.ts';
 import { withFilesLocation } from '#backups/files/claim.ts';
 import { shippedFormat } from '#backups/storage/formats.ts';
 import type { LabelledReference, Live } from '#core/kind/driver.ts';
@@ -97,7 +98,9 @@ export function targetSourceOf(start: Start, application: KubeObject, live: Live
   const parameters = parametersFor(start, application);
   return {
     application,
-    parameters: isOfFiles(start) ? withFilesLocation(parameters, application) : parameters,
+    parameters: isOfFiles(start)
+      ? withFittedSettings(withFilesLocation(parameters, application), application)
+      : parameters,
     strategyName: start.strategyRef.name,
     services: objectsOf(SERVICE),
     claims: objectsOf(CLAIM),

@@ -12,7 +12,7 @@ import type { Setup } from './site.ts';
 import { abortWhen } from './sqlite.ts';
 
 /** A stopped application that mounts the claim "data". */
-export function filesApplication(container: object = {}, pod: object = {}): KubeObject {
+function filesApplication(): KubeObject {
   const labels = { app: 'wiki' };
   return {
     apiVersion: 'apps/v1',
@@ -24,20 +24,18 @@ export function filesApplication(container: object = {}, pod: object = {}): Kube
       template: {
         metadata: { labels },
         spec: {
-          containers: [{ name: 'wiki', volumeMounts: [{ name: 'files', mountPath: '/srv' }], ...container }],
+          containers: [{ name: 'wiki', volumeMounts: [{ name: 'files', mountPath: '/srv' }] }],
           volumes: [{ name: 'files', persistentVolumeClaim: { claimName: 'data' } }],
-          ...pod,
         },
       },
     },
   };
 }
 
-export const claimObject = (name: string, spec: object = {}): KubeObject => ({
+const claimObject = (name: string): KubeObject => ({
   apiVersion: 'v1',
   kind: 'PersistentVolumeClaim',
   metadata: { name, namespace: 'shop' },
-  spec,
 });
 
 /** The application ends without closing its database, so the log stays. */
