@@ -2230,7 +2230,7 @@ mysql/new-accounts.sh: |
 
   grants_of() { printf 'SHOW GRANTS FOR %b' "$1" | sql 2>/dev/null; }
 
-  is_marked() { [[ $(grants_of "$1") == *"GRANT $MARK TO "* ]]; }
+  is_marked() { [[ $(grants_of "$1") == *"GRANT $MARK TO $(printf %b "$1")"* ]]; }
 
   would_shadow() {
     local name=$1
@@ -2268,8 +2268,8 @@ mysql/new-accounts.sh: |
   is_harmless_role() {
     local role=$1 grants
     grants=$(grants_of "$role") || return
-    is_marked "$role" || ! grep -vE '^GRANT USAGE ON \*\.\* TO [^ ]+$' <<<"$grants" |
-      grep -qE '^GRANT (`|PROXY )| ON (\*|`mysql`|`%`)\.'
+    grants=$(printf %s "$grants" | sed -E '/^GRANT USAGE ON \*\.\* TO [^ ]+$/d')
+    is_marked "$role" || [[ ! $grants =~ GRANT\ (\`|PROXY\ )|\ ON\ (\*|\`mysql\`|\`%\`)\. ]]
   }
 
   grant_privileges() {

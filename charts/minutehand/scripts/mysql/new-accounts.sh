@@ -32,7 +32,7 @@ read_passwords() {
 
 grants_of() { printf 'SHOW GRANTS FOR %b' "$1" | sql 2>/dev/null; }
 
-is_marked() { [[ $(grants_of "$1") == *"GRANT $MARK TO "* ]]; }
+is_marked() { [[ $(grants_of "$1") == *"GRANT $MARK TO $(printf %b "$1")"* ]]; }
 
 # The server takes the account with the most specific host. A new one that is locked could shut a present one out.
 would_shadow() {
@@ -76,8 +76,8 @@ drop_account() { if is_role "$1"; then administer "DROP ROLE $1"; else administe
 is_harmless_role() {
   local role=$1 grants
   grants=$(grants_of "$role") || return
-  is_marked "$role" || ! grep -vE '^GRANT USAGE ON \*\.\* TO [^ ]+$' <<<"$grants" |
-    grep -qE '^GRANT (`|PROXY )| ON (\*|`mysql`|`%`)\.'
+  grants=$(printf %s "$grants" | sed -E '/^GRANT USAGE ON \*\.\* TO [^ ]+$/d')
+  is_marked "$role" || [[ ! $grants =~ GRANT\ (\`|PROXY\ )|\ ON\ (\*|\`mysql\`|\`%\`)\. ]]
 }
 
 # Prints the statements that fail, and those that it must not run.
