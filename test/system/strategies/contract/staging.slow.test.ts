@@ -29,11 +29,11 @@ function defineTests(prepare: () => Promise<[Subject, Subject]>, directory, targ
     succeeds(await site.take());
     const saved = await original.state();
     await Promise.all([original.change(), staging.change()]);
-    return { original, staging, site, saved, changed: await original.state() };
+    return { original, staging, site, copies, saved, changed: await original.state() };
   }
 
   test('the original stays as it is, and the printed parameter restores into staging', async () => {
-    const { original, staging, site, copies, saved, changed } = await backedUp();
+    const { original, staging, site, saved, changed } = await backedUp();
     const port = Number(staging.setup.secrets.db['port']);
     const spec = { selector: { app: 'db' }, ports: [{ port, targetPort }] };
     site.put({ apiVersion: 'v1', kind: 'Service', metadata: { name: 'staging', namespace: 'shop' }, spec });
