@@ -47,7 +47,7 @@ export async function installSite(
     await mustRequest(server, 'POST', '/api/v1/namespaces/shop/serviceaccounts', { metadata: { name } });
   for (const [name, stringData] of Object.entries(services.secrets))
     await mustRequest(server, 'POST', '/api/v1/namespaces/shop/secrets', { metadata: { name }, stringData });
-  await mustKubectl(server, ['apply', '--server-side', '-f', EXAMPLES]);
+  await mustKubectl(server, ['apply', '-f', EXAMPLES]);
   for (const role of ['reconcile', 'job-driver', 'applications-statefulsets'])
     await kubectl(
       `create clusterrolebinding ${role} --clusterrole=minutehand-${role} --serviceaccount=shop:minutehand-reconcile`,
