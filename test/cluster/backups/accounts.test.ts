@@ -1,3 +1,5 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import {
@@ -6,6 +8,7 @@ import {
   type Postgres,
   startPostgres,
 } from '#test/system/strategies/postgres-server.ts';
+import { HAS_MOUNTS } from './container.ts';
 import { MISSING, startServices } from './services.ts';
 import { installSite, SERVER_OPTIONS } from './site.ts';
 
@@ -34,14 +37,20 @@ async function restoreAccounts() {
     'backup-s3': services.secrets['backup-s3'],
     'backup-encryption': { PASSPHRASE: 'phrase' },
     'orders-backup': connection(original),
-    'staging-backup': connection(staging),
+    'staging-backup': { ...connection(staging), PGHOST: 'staging.shop.svc' },
   };
-  const site = await installSite(server, { secrets, images: { 'postgres:17': original.env.PATH } });
+  const hosts = join(staging.root, 'hosts');
+  await writeFile(hosts, '127.0.0.1 localhost staging.shop.svc\n');
+  const images = { 'postgres:17': { path: original.env.PATH, hosts } };
+  const site = await installSite(server, { secrets, images });
   await site.kubectl('delete plan sessions');
   await site.annotate('verify-');
   await site.setParameter('image', 'postgres:17');
-  const { apiVersion, kind, spec } = JSON.parse(await site.kubectl('get statefulset orders -o json'));
-  await site.kubectl('create -f -', { apiVersion, kind, metadata: { name: 'staging' }, spec });
+  for (const type of ['statefulset', 'service']) {
+    const text = await site.kubectl(`get ${type} orders -o json`);
+    const { apiVersion, kind, spec } = JSON.parse(text.replaceAll('"orders', '"staging'));
+    await site.kubectl('create -f -', { apiVersion, kind, metadata: { name: 'staging' }, spec });
+  }
   expect(await site.nextSlot()).toEqual([]);
 
   secrets['orders-backup'] = connection(rebuilt);
@@ -57,7 +66,7 @@ async function restoreAccounts() {
   expect(HASH.exec(objects)).toBeNull();
 }
 
-const missing = [...MISSING, ...(findPostgres(17) ? [] : ['PostgreSQL 17'])];
+const missing = [...MISSING, ...(HAS_MOUNTS ? [] : ['root']), ...(findPostgres(17) ? [] : ['PostgreSQL 17'])];
 if (missing.length > 0) test.skip(`database accounts: needs ${missing.join(', ')}`);
 else
   describeOnServer(
