@@ -55,7 +55,7 @@ export const ONLY_LONG = files(
   'system/strategies/layouts/layouts.slow',
   'cluster/backups/{every-engine,hosted,lost-backups,major-upgrade,missing-database,round-trip}',
   'cluster/chart-life/{crd-owners,upgrades}',
-  'cluster/disaster/{emptied,guides,second-store,survivors}',
+  'cluster/disaster/{applications,emptied,guides,second-store,survivors}',
   'cluster/{bad-day/*,soak/*,built-in-controller,faults}',
   'compatibility/{backups,recordings}.slow',
   '{backups/driver/year,explain/simulation/oracle,review/merge/observed,tools/build/install}.slow',
