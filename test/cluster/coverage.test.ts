@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { stringify } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import type { CoverageDocument } from '#review/coverage/coverage-schema.ts';
 import {
@@ -7,11 +7,13 @@ import {
   claim,
   cronJob,
   database,
+  deployment,
   dumpPlan,
   k8up,
   longhorn,
   manifest,
   maxGap,
+  mounting,
   scheduledBackup,
   secret,
   serverPod,
@@ -265,6 +267,34 @@ describeOnServer('coverage', () => {
     const { report } = await run(accounts.both, '-n', 'ledger', '-o', 'json');
     const counts = report.data.map(({ name, backups }) => [name, backups.length]);
     expect(Object.fromEntries(counts)).toEqual({ data: 1, 'app-uploads': 0 });
+  });
+
+  test('--suggest needs only the two roles, counts a pod without a workload as a writer, and writes nothing', async () => {
+    const labels = { app: 'wiki' };
+    const workload = deployment({ labels });
+    const owner = { apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'app-5d8', uid: 'u' };
+    await plant(
+      'wiki',
+      [claim(), BOUND],
+      [claim({ name: 'scratch' }), BOUND],
+      [{ ...workload, spec: { ...workload.spec, selector: { matchLabels: labels } } }],
+      [manifest('v1', 'Pod', 'app-5d8-x', mounting(), { ownerReferences: [owner] })],
+      [manifest('v1', 'Pod', 'shell', mounting('scratch'))],
+    );
+    const sent = requestsSentTo(await sharedServer());
+    await sent.next();
+    const { code, stdout, stderr } = await run(accounts.both, '-n', 'wiki', '--suggest');
+    expect(code, stderr).toBe(0);
+    expect(parse(stdout).spec).toMatchObject({ applicationRef: { name: 'app' }, backupClassName: 'files' });
+    expect(stdout).toContain('# The cluster lacks these BackupClasses: files.');
+    expect(stdout).toContain('# Secret wiki/backup-s3 could not be read.');
+    expect(stdout).toContain('# No Plan for PersistentVolumeClaim wiki/scratch: only Pod shell writes to it');
+    expect((await sent.next()).filter(isWrite)).toEqual([]);
+    const admin = await run((await sharedServer()).kubeconfig, '-n', 'wiki', '--suggest');
+    expect(admin.stdout).toContain('# Secret wiki/backup-s3 does not exist.');
+    expect((await run(accounts.read, '-n', 'wiki', '--suggest')).stdout).toMatch(
+      /No Plan for .*data: .*could not be read/,
+    );
   });
 
   test('a claim that a Velero Schedule newly selects is unknown until a Backup has included it', async () => {

@@ -25,4 +25,15 @@ describeWith(['helm'], "with the chart's classes", () => {
       });
     },
   );
+
+  test("one Plan for Crunchy's object protects the claims of its instances", async () => {
+    const { objects } = LAYOUTS.find(({ name }) => name === 'crunchy');
+    const claims = ['7xkq', 'm2vd'].map((id) => claim({ name: `orders-instance1-${id}-pgdata` }));
+    const given = [...(await chartObjects({})), ...objects, ...claims, secret('backup-s3')];
+    const { json } = await runOnObjects(['coverage', '--suggest'], given, { now });
+    const plans = json.suggestions.flatMap(({ plan }) => plan ?? []);
+    expect(plans).toMatchObject([{ spec: { applicationRef: { kind: 'PostgresCluster' } } }]);
+    const { data } = (await runOnObjects(['coverage'], [...given, ...plans], { now })).json;
+    expect(data).toMatchObject([{ coverage: 'protected' }, { coverage: 'protected' }]);
+  });
 });
