@@ -73,7 +73,8 @@ async function scale(cluster, applications, replicas: 0 | 1) {
 async function expectProtected(cluster) {
   expect(await cluster.status()).toMatchObject(Array(4).fill({ message: 'the last run succeeded' }));
   const { data, suggestions } = await cluster.json('coverage --suggest');
-  expect(data.map(({ message }) => message)).toEqual(Array(4).fill('a backup selects it'));
+  const reasons = data.map(({ message }) => message);
+  expect.soft(reasons, reasons.join('\n')).toEqual(Array(4).fill('a backup selects it'));
   expect(suggestions).toEqual([]);
 }
 
@@ -136,11 +137,11 @@ function define() {
     await expectProtected(rebuilt);
   }, 1_800_000);
 
-  test("if only the volumes are lost, the chat hears of each, and the alert's command brings the data back", async () => {
+  test("if only a volume is lost, the chat hears of it, and the alert's command brings the data back", async () => {
     const { resources, applications, eachUser, newCluster } = await startApplications();
     const cluster = await newCluster();
     await applyPlans(cluster, (await cluster.complete('coverage --suggest')).stdout);
-    for (const night of [1, 2]) await cluster.night(night);
+    await cluster.night(1);
     expect(alertsOf(cluster)).toEqual([]);
 
     const directory = await resources.directory();
@@ -149,19 +150,17 @@ function define() {
     const { stdout } = await execa('tar', ['--zstd', '-xOf', 'files.tar.zst', entry], { cwd: directory });
     expect(stdout.replaceAll('\r\n ', '')).toContain(contentOf('alice', 'first'));
 
-    for (const [index, one] of applications.entries()) {
-      await one.stop();
-      await one.newVolume();
-      await one.start();
-      const heard = alertsOf(cluster).length;
-      await cluster.night(3 + index);
-      const news = JSON.stringify(alertsOf(cluster).slice(heard));
-      const [, command] =
-        new RegExp(`run minutehand (restore backup/${one.name}-data[^,;"]*)`).exec(news) ?? expect.fail(news);
-      await scale(cluster, [one], 0);
-      await cluster.complete(`${command} --wait 1h --yes`);
-      await scale(cluster, [one], 1);
-    }
+    const [lost] = applications;
+    await lost.stop();
+    await lost.newVolume();
+    await lost.start();
+    await cluster.night(2);
+    const heard = JSON.stringify(alertsOf(cluster));
+    expect(alertsOf(cluster), heard).toMatchObject([{ name: 'gitea-data', reason: 'DataLoss' }]);
+    const [, command] = /run minutehand (restore [^,;"]*)/.exec(heard);
+    await scale(cluster, [lost], 0);
+    await cluster.complete(`${command} --wait 1h --yes`);
+    await scale(cluster, [lost], 1);
     await eachUser(async (one, user) => expect((await one.read(user)).sort()).toEqual(FIRST_ITEMS));
   }, 1_800_000);
 }

@@ -94,6 +94,9 @@ export async function synapse(python: string, services, resources) {
     image: `postgres:${Math.floor(Number(await services.sql('SHOW server_version_num')) / 10_000)}`,
     volumeMounts: [{ name: 'data', mountPath: '/var/lib/postgresql/data' }],
   });
+  const ports = [{ port: Number(services.secrets['orders-backup'].PGPORT) }];
+  const spec = { selector: database.spec.selector.matchLabels, ports };
+  const service = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'synapse-db' }, spec };
   await initializeDatabase();
-  return { ...server, ...client, objects: [...server.objects, database], initializeDatabase };
+  return { ...server, ...client, objects: [...server.objects, database, service], initializeDatabase };
 }
