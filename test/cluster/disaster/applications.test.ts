@@ -146,7 +146,7 @@ function define() {
 
     const directory = await resources.directory();
     await cluster.complete(`download plan/radicale-data -n shop --to ${directory}/files.tar.zst`);
-    const entry = './collections/collection-root/alice/calendar/first.ics';
+    const entry = 'collections/collection-root/alice/calendar/first.ics';
     const { stdout } = await execa('tar', ['--zstd', '-xOf', 'files.tar.zst', entry], { cwd: directory });
     expect(stdout.replaceAll('\r\n ', '')).toContain(contentOf('alice', 'first'));
 
