@@ -55,7 +55,8 @@ require_target_server() { # HOST PORT
   elif may_reach_original && { is_original_service "$host" "$port" || is_original_secret "$host" "$port"; }; then
     reject_server "The restore would overwrite the original, $ORIGINAL, because the target leads to $host"
   elif [ -n "$TARGET_HOSTS" ] && ! is_named_among "$host" "$SERVICE $PLAN_SERVICE"; then
-    is_target_server "$host" "$port" || reject_server "The target's Secret leads to $host, which is not the target's server"
+    is_target_server "$host" "$port" ||
+      reject_server "The target's Secret leads to $host, which is not the target's server"
   fi
 }
 

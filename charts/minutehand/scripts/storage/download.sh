@@ -14,7 +14,8 @@ set -eu
 download() {
   locate "${URI:-$STEM.$EXTENSION}"
   list_directory
-  exists "" || fail "The artifact $uri does not exist. A versioned bucket may still have it. Otherwise use another Backup."
+  exists "" ||
+    fail "The artifact $uri does not exist. A versioned bucket may still have it. Otherwise use another Backup."
   fetch_record
   fetch_dump
   fetch_roles
