@@ -1,6 +1,8 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { databaseWorkload } from '#test/cluster/backups/guide.ts';
-import { MISSING, startServices } from '#test/cluster/backups/services.ts';
+import { MISSING, PATH, startServices } from '#test/cluster/backups/services.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer } from '#test/cluster/support/with-server.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
@@ -8,6 +10,7 @@ import { NIGHTLY, startCluster } from './cluster.ts';
 
 const STATEFUL_SET = { apiGroup: 'apps', kind: 'StatefulSet' };
 const CLUSTER = { apiGroup: 'postgresql.cnpg.io', kind: 'Cluster' };
+const PRIMARY = 'pg-rw';
 const RESTORE_LOST = 'restore --lost -A --wait 1h';
 const ROWS = "SELECT count(*), md5(string_agg(id || note, ',' ORDER BY id)) FROM orders";
 const TABLE = 'CREATE TABLE orders (id serial PRIMARY KEY, note text)';
@@ -52,6 +55,9 @@ function plan(name: string, type: object, application: string, annotations = {})
 
 async function define() {
   const resources = await suiteResources();
+  const hosts = join(await resources.directory(), 'hosts');
+  await writeFile(hosts, `127.0.0.1 localhost ${PRIMARY}\n`);
+  const images = { 'docker.io/library/postgres:17': { path: PATH, hosts } };
 
   /** Starts PostgreSQL with the database `shop`, whose table belongs to `clerk`, and a cluster with its StatefulSet. */
   async function startShop() {
@@ -61,8 +67,8 @@ async function define() {
     const secrets = {
       'backup-s3': services.secrets['backup-s3'],
       login: { host, port, admin: password },
-      'pg-app': { host, port, username: 'app', password, dbname: 'app' },
-      'pg-superuser': { host, port, username: 'postgres', password, dbname: '*' },
+      'pg-app': { host: PRIMARY, port, username: 'app', password, dbname: 'app' },
+      'pg-superuser': { host: PRIMARY, port, username: 'postgres', password, dbname: '*' },
     };
     await services.sql('CREATE ROLE clerk');
     await services.sql('CREATE DATABASE shop OWNER clerk');
@@ -72,7 +78,7 @@ async function define() {
     );
 
     async function newCluster(objects: readonly object[]) {
-      const cluster = await startCluster('backups/production', secrets, []);
+      const cluster = await startCluster('backups/production', secrets, [], {}, images);
       await cluster.apply([CLUSTER_DEFINITION]);
       await until('Clusters are served', () => cluster.apply(objects).catch(() => undefined));
       return cluster;

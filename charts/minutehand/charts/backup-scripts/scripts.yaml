@@ -8931,7 +8931,8 @@ shared/other-application.sh: |
     elif may_reach_original && { is_original_service "$host" "$port" || is_original_secret "$host" "$port"; }; then
       reject_server "The restore would overwrite the original, $ORIGINAL, because the target leads to $host"
     elif [ -n "$TARGET_HOSTS" ] && ! is_named_among "$host" "$SERVICE $PLAN_SERVICE"; then
-      is_target_server "$host" "$port" || reject_server "The target's Secret leads to $host, which is not the target's server"
+      is_target_server "$host" "$port" ||
+        reject_server "The target's Secret leads to $host, which is not the target's server"
     fi
   }
 
@@ -9410,7 +9411,8 @@ sqlite/count.sh: |
 
   count_rows() {
     local counts rows
-    counts=$(query_each_table "format('SELECT count(*) FROM (SELECT 1 FROM \"%w\" NOT INDEXED LIMIT 1000);', name)") || return
+    counts=$(query_each_table "format('SELECT count(*) FROM (SELECT 1 FROM \"%w\" NOT INDEXED LIMIT 1000);', name)") ||
+      return
     for rows in 0 $counts; do printf '%s %s\n' "$rows" "$PLAN_PATH"; done
   }
 
@@ -10192,7 +10194,8 @@ storage/download.sh: |
   download() {
     locate "${URI:-$STEM.$EXTENSION}"
     list_directory
-    exists "" || fail "The artifact $uri does not exist. A versioned bucket may still have it. Otherwise use another Backup."
+    exists "" ||
+      fail "The artifact $uri does not exist. A versioned bucket may still have it. Otherwise use another Backup."
     fetch_record
     fetch_dump
     fetch_roles
