@@ -97,8 +97,13 @@ function entryText(saved: JsonObject | undefined, current: JsonObject | undefine
 const PROSE = new Set(['message', 'note', 'detail', 'actor', 'what', 'why', 'fix']);
 /** Status fields that only report results. Plans saved by an earlier version lack them. */
 const RESULTS = ['lastSuccessfulTime', 'lastFailureTime', 'consecutiveFailures'];
-/** Annotations that only report results, or follow from the spec. Plans saved by an earlier version lack them. */
-const RECORDS = ['minutehand.dev/artifact', 'minutehand.dev/warnings', 'minutehand.dev/spec-hash'];
+/** Annotations and labels that only inform, or follow from the spec. Plans saved by an earlier version lack them. */
+const RECORDS = [
+  'minutehand.dev/artifact',
+  'minutehand.dev/warnings',
+  'minutehand.dev/spec-hash',
+  'velero.io/exclude-from-backup',
+];
 
 /** Whether a change only records a result or emits an event. For a finished order, whether all its changes do. */
 function onlyRecords(value: Json): boolean {
@@ -108,10 +113,10 @@ function onlyRecords(value: Json): boolean {
   return verb === 'event' || (verb === 'annotate' && reason === 'Recorded');
 }
 
-function withoutRecords(metadata: Json): Json {
-  if (!isObject(metadata) || !isObject(metadata.annotations)) return metadata;
-  const kept = Object.entries(metadata.annotations).filter(([key]) => !RECORDS.includes(key));
-  return { ...metadata, annotations: Object.fromEntries(kept) };
+function withoutRecords(value: Json): Json {
+  if (!isObject(value)) return value;
+  const kept = Object.entries(value).filter(([key]) => !RECORDS.includes(key));
+  return Object.fromEntries(kept.map(([key, member]) => [key, withoutRecords(member)]));
 }
 
 /** Whether a diff entry, or a whole status write, changes nothing but messages. */
