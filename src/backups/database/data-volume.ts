@@ -45,3 +45,12 @@ export function dataVolumeOf(pod: Json | undefined, protocol: Protocol): string 
   const usual = mounts.find((one) => claimed.includes(nameOf(one)) && isDataPath(pathOf(one), protocol));
   return usual ? nameOf(usual) : undefined;
 }
+
+/** The volumes that only the containers beside the server mount, such as an application's uploads. */
+export function volumesBesideServer(pod: Json | undefined, protocol: Protocol): readonly string[] {
+  const containers = itemsAt(pod, 'containers');
+  const mountedBy = (some: readonly Json[]): Set<string> =>
+    new Set(some.flatMap((one) => itemsAt(one, 'volumeMounts')).map(nameOf));
+  const servers = containers.filter((one) => runsServer(one, protocol));
+  return servers.length === 0 ? [] : [...mountedBy(containers).difference(mountedBy(servers))];
+}

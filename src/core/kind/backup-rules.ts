@@ -124,6 +124,8 @@ export interface BackupSource extends BackupCaveat {
   readonly key: ObjectKey;
   /** The schedule names the object, so it is an error if the object does not exist. */
   readonly isNamed?: boolean;
+  /** The claim templates of a StatefulSet that the backup leaves out. */
+  readonly exceptVolumes?: readonly string[];
   /** Set if the operator records successes for each source. Null if this one has none. */
   readonly lastSuccess?: Instant | null | undefined;
   /** The last success that included the source. Null if none did, and undefined if no record says. */

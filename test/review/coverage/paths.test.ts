@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
-import { claim, deployment, mounting, planFor, secret, volsync } from './objects.ts';
+import { claim, deployment, mounting, planFor, secret, statefulSet, volsync } from './objects.ts';
 
 const now = '2026-11-30T10:00:00Z';
 const ONE_FILE = planFor('sqlite', { dataClaim: 'data', path: 'wiki.db' });
@@ -39,4 +39,27 @@ test.each([
   const { json, code } = await runOnObjects(argv, [...data, ...after], { now, base: [...data, ...before] });
   expect((json.coverage ?? []).map(({ change }) => change)).toEqual(expected);
   expect(code === 0).toBe(expected.length === 0);
+});
+
+test("a dump protects the claims that the server mounts, and not another container's", async () => {
+  const mount = (name: string) => ({ name, mountPath: `/var/lib/postgresql/${name}` });
+  const workload = statefulSet(1);
+  const [template] = workload.spec.volumeClaimTemplates;
+  workload.spec.volumeClaimTemplates = ['data', 'wal', 'uploads'].map((name) => ({
+    ...template,
+    metadata: { name },
+  }));
+  workload.spec.template.spec.containers = [
+    { name: 'wiki', image: 'registry.example/wiki:1', volumeMounts: [mount('uploads')] },
+    { name: 'server', image: 'postgres:17', volumeMounts: [mount('data'), mount('wal')] },
+  ];
+  const [plan, backupClass] = planFor('postgres');
+  plan.spec.applicationRef = { apiGroup: 'apps', kind: 'StatefulSet', name: 'db' };
+  backupClass.spec.strategies[0].application.kind = 'StatefulSet';
+  const { json } = await runOnObjects(['coverage'], [workload, plan, backupClass], { now });
+  expect(Object.fromEntries(json.data.map(({ volume, coverage }) => [volume, coverage]))).toEqual({
+    data: 'protected',
+    wal: 'protected',
+    uploads: 'unprotected',
+  });
 });
