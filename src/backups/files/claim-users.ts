@@ -21,7 +21,7 @@ export function mountsClaim({ spec }: KubeObject, claim: string): boolean {
 
 /** The command that sets the replicas of a workload. */
 function scaleCommand({ kind, metadata: { name, namespace = '' } }: KubeObject, replicas: number): string {
-  return shell`kubectl scale ${`${kind.toLowerCase()}/${name}`} -n ${namespace} --replicas=${`${replicas}`}`;
+  return shell`kubectl scale ${kind.toLowerCase()}/${name} -n ${namespace} --replicas=${String(replicas)}`;
 }
 
 const replicasOf = ({ spec }: KubeObject): number => Number(memberAt(spec, 'replicas') ?? 1);
@@ -43,6 +43,6 @@ export function whyInUse(
     .filter((pod) => mountsClaim(pod, claim))
     .map(({ metadata }) => metadata.name);
   if (names.length === 0) return undefined;
-  const wait = shell`kubectl wait --for=delete ${`pod/${names[0]}`} -n ${application.metadata.namespace ?? ''} --timeout=5m`;
+  const wait = shell`kubectl wait --for=delete pod/${names[0] ?? ''} -n ${application.metadata.namespace ?? ''} --timeout=5m`;
   return `the claim ${claim} is still mounted by the ${names.length === 1 ? 'pod' : 'pods'} ${listed(names, 5)}; stop what still runs, and wait with ${wait}`;
 }

@@ -184,8 +184,7 @@ async function define() {
     await rebuilt.complete('import backups');
     const { backups } = await rebuilt.json('get backups -n shop');
     const local = backups.find((one) => one.plan === 'local');
-    await rebuilt.complete(`restore --lost backup/${local.name} -n shop --wait 1h --yes`);
-    const { stdout } = await rebuilt.complete('restore --lost -A --wait 1h --yes');
+    const { stdout } = await rebuilt.complete(`restore --lost backup/${local.name} -n shop --wait 1h --yes`);
     expect(stdout).toMatch(/RestoreJob shop\/wiki-\S+ succeeded/);
     expect([await shop.sql(ROWS, 'shop'), await shop.sql(ROWS, 'wiki')]).toEqual([shop.rows, shop.rows]);
 

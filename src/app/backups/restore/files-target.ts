@@ -2,7 +2,7 @@
 
 import { lookUp, objectsIn } from '#app/session/load/list.ts';
 import type { Session } from '#app/session/load/session.ts';
-import { notice, rejected } from '#app/session/result.ts';
+import { MinutehandError, notice } from '#app/session/result.ts';
 import { resolveBackupClass } from '#backups/api/backup-class.ts';
 import { annotatedParameters, type Parameters, recordedParameters } from '#backups/api/parameters.ts';
 import { isOfSameApplication } from '#backups/api/plan-backups.ts';
@@ -23,6 +23,9 @@ interface FilesRequest {
   readonly target: Application;
   readonly overrides: Parameters;
 }
+
+/** The application is running, or its claim is not clear. */
+export class FilesNotReady extends MinutehandError {}
 
 async function isRestoredAsFiles(session: Session, { backup, plan }: FilesRequest): Promise<boolean> {
   const recorded = recordedParameters(backup.object);
@@ -60,7 +63,8 @@ export async function checkFilesTarget(
   const pods = objectsIn(await store.listLabelled({ type: POD, namespace, labels: {} }));
   const problem = filesProblem(parameters, found.object) ?? whyInUse(found.object, dataClaim, pods);
   // A RestoreJob that is written to Git waits for the application to stop.
-  if (problem !== undefined && origin === 'cluster' && options.dryRun === undefined) throw rejected(problem);
+  if (problem !== undefined && origin === 'cluster' && options.dryRun === undefined)
+    throw new FilesNotReady('Rejected', problem);
   if (problem !== undefined) notices.push(notice(problem, 'warning'));
   return { dataClaim, path, exclude };
 }

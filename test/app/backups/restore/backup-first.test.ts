@@ -375,3 +375,14 @@ test.concurrent('a restore of files under a running application is refused befor
   expect([code === 0, site.undoJobs(), site.restoredBackups()]).toEqual([false, [], []]);
   expect(stderr.replace(/\s+/g, ' ')).toMatch(/kubectl scale \S+ -n shop --replicas=0.*--replicas=2/);
 });
+
+test.concurrent('nothing that is named with a claim is restored while a pod mounts that claim', async () => {
+  const site = await withTwoClaims(0);
+  const spec = { volumes: [{ name: 'b', persistentVolumeClaim: { claimName: 'b' } }] };
+  site.put({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'shell', namespace: 'shop' }, spec });
+  const { code, stderr } = await site.command('plan/nightly plan/second --yes --wait 5m');
+  expect([code, site.undoJobs(), site.restoredBackups()]).toEqual([1, [], []]);
+  expect(stderr.replace(/\s+/g, ' ')).toMatch(
+    /wait --for=delete pod\/shell .*not restored without the files of second-/,
+  );
+});
