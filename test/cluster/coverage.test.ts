@@ -267,6 +267,13 @@ describeOnServer('coverage', () => {
     const { report } = await run(accounts.both, '-n', 'ledger', '-o', 'json');
     const counts = report.data.map(({ name, backups }) => [name, backups.length]);
     expect(Object.fromEntries(counts)).toEqual({ data: 1, 'app-uploads': 0 });
+
+    const labels = { app: 'ledger' };
+    const stopped = deployment({ labels }, pod.spec, 0);
+    const workload = { ...stopped, spec: { ...stopped.spec, selector: { matchLabels: labels } } };
+    await plant('stopped', [claim(), BOUND], [workload], [plan]);
+    const withoutPod = await run(accounts.both, '-n', 'stopped', '-o', 'json');
+    expect(withoutPod.report.data).toMatchObject([{ name: 'data', backups: [expect.anything()] }]);
   });
 
   test('--suggest needs only the two roles, counts a pod without a workload as a writer, and writes nothing', async () => {
@@ -288,6 +295,7 @@ describeOnServer('coverage', () => {
     expect(parse(stdout).spec).toMatchObject({ applicationRef: { name: 'app' }, backupClassName: 'files' });
     expect(stdout).toContain('# The cluster lacks these BackupClasses: files.');
     expect(stdout).toContain('# Secret wiki/backup-s3 could not be read.');
+    expect(stdout).toContain('minutehand run plans -l backup=nightly -n wiki --wait 1h');
     expect(stdout).toContain('# No Plan for PersistentVolumeClaim wiki/scratch: only Pod shell writes to it');
     expect((await sent.next()).filter(isWrite)).toEqual([]);
     const admin = await run((await sharedServer()).kubeconfig, '-n', 'wiki', '--suggest');
