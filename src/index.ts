@@ -277,7 +277,7 @@ export function createMinutehand(options: MinutehandOptions = {}) {
       onStore(store, options, (call) => setSuspendedMany(call, which, true)),
     resumeMany: (store: StoreRef, which: SuspendSubjects, options: Abortable<WriteOptions> = {}) =>
       onStore(store, options, (call) => setSuspendedMany(call, which, false)),
-    /** Silences the schedules' alerts for `forSeconds`. 0 ends a mute. */
+    /** Silences the schedules' alerts for `forSeconds`, or `until` a time. 0 seconds end a mute. */
     mute: (store: StoreRef, which: SuspendSubjects, options: Abortable<MuteOptions>) =>
       onStore(store, options, (call) => mute(call, which)),
     /** Takes over a schedule from another controller. */

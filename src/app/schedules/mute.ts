@@ -1,7 +1,14 @@
 /** Sets or removes the annotation `minutehand.dev/mute`, on schedules of any kind. */
 
 import { type Call, prepareStore } from '#app/session/load/session.ts';
-import { MinutehandError, notice, rejected, type UseCaseResult } from '#app/session/result.ts';
+import { type Optional, toInstant } from '#app/session/options.ts';
+import {
+  invalidOptions,
+  MinutehandError,
+  notice,
+  rejected,
+  type UseCaseResult,
+} from '#app/session/result.ts';
 import { scheduleOnlyTickOptions, withAllSchedules } from '#app/tick/select/find-schedule.ts';
 import type { Evaluation } from '#app/tick/tick.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
@@ -25,10 +32,13 @@ import {
 } from './select-schedules.ts';
 import { manifestOf, writeRefusal } from './set-suspended.ts';
 
-export type MuteOptions = ManyOptions & {
-  /** How long the mute lasts. 0 ends it. */
-  readonly forSeconds: number;
-};
+export type MuteOptions = ManyOptions &
+  Optional<{
+    /** How long the mute lasts. 0 ends it. */
+    forSeconds: number;
+    /** The end of the mute, in place of `forSeconds`. */
+    until: Date;
+  }>;
 
 export interface MuteDocument extends ObjectDocument {
   /** The annotation's value after the command: a time, `true`, or null if it has none. */
@@ -100,7 +110,9 @@ async function muteOne(
 
 /** If a name is unknown, nothing is written. A failure stops no other write. */
 export async function mute(call: Call<MuteOptions>, which: Subjects): Promise<MuteResult> {
-  const { forSeconds } = call.options;
+  const { forSeconds = 0, until } = call.options;
+  if ((call.options.forSeconds === undefined) === (until === undefined))
+    throw invalidOptions('specify either `forSeconds` or `until`');
   checkSubjects(call, which);
   const isSelected = 'all' in which;
   const [only, second] = isSelected ? [which.kind] : which;
@@ -109,7 +121,9 @@ export async function mute(call: Call<MuteOptions>, which: Subjects): Promise<Mu
   return withAllSchedules(
     { ...call, names, options, scope: 'all', overrides: scheduleOnlyTickOptions },
     async (evaluation) => {
-      const value = forSeconds === 0 ? null : formatInstant(instant(evaluation.now + forSeconds));
+      const end = until ? toInstant(until) : instant(evaluation.now + forSeconds);
+      if (until && end <= evaluation.now) throw invalidOptions('`until` is in the past: use a later time');
+      const value = end > evaluation.now ? formatInstant(end) : null;
       const change = { value, isSelected, prepare: lazy(() => prepareStore(evaluation)) };
       const registry = { ...call.ports, forecastKinds: evaluation.forecastKinds };
       const schedules = scheduleFinder(registry, call.options, which, 'mute')(evaluation);

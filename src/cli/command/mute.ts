@@ -3,7 +3,8 @@ import { readDuration } from '#app/session/config/parsers.ts';
 import { invalidOptions } from '#app/session/result.ts';
 import { optionalFlag } from '#cli/args/flags.ts';
 import { referencesOf } from '#cli/args/object-argument.ts';
-import { callOf, withDefaultState } from '#cli/args/options.ts';
+import { callOf, toDate, withDefaultState } from '#cli/args/options.ts';
+import { readAnyTime } from '#cli/args/times.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import { presentResult } from '#cli/output/present.ts';
 import { muteText } from '#cli/output/schedules/mute-text.ts';
@@ -22,7 +23,8 @@ export const command = defineCommand({
   brief: 'Silence the alerts of schedules for some time',
   description: `Sets the annotation minutehand.dev/mute to the end of the given time. The next tick ends the
 schedule's open alerts, and no sink gets a new one until then. The schedule keeps running, and status
-still shows its health. If it is unhealthy when the mute ends, a new alert starts.
+still shows its health. When the mute ends, a chat's reminders continue, and a failure since then is a
+new alert.
 
 Flux and Argo CD keep the annotation, unless Git sets it too. The command then warns.
 
@@ -41,18 +43,16 @@ You need permission to patch the schedule. With -f, a schedule that has a manife
     3: 'a schedule was not changed, for example because the API server rejected it',
   },
   flags: {
-    for: optionalFlag(
-      readMuteTime,
-      'DURATION',
-      'How long the mute lasts, such as 2h or 3d; 0 ends it (required)',
-    ),
+    for: optionalFlag(readMuteTime, 'DURATION', 'How long the mute lasts, such as 2h or 3d; 0 ends it'),
+    until: optionalFlag(readAnyTime, 'TIME', 'The end of the mute, such as 2027-03-01T03:00:00Z'),
     ...SELECT_ALL_FLAGS,
   },
   positional: SCHEDULE_ARGUMENTS,
   run(given, io, args) {
-    if (given.for === undefined) throw invalidOptions('specify --for, such as --for 2d; --for 0 ends a mute');
+    if ((given.for === undefined) === (given.until === undefined))
+      throw invalidOptions('specify --for, such as --for 2d, or --until; --for 0 ends a mute');
     const flags = withDefaultState(given);
-    const call = callOf(io, flags, { all: given.all, forSeconds: given.for });
+    const call = callOf(io, flags, { all: given.all, forSeconds: given.for, until: toDate(given.until) });
     const muting = mute(call, subjectsOf(referencesOf(args), given, true));
     return presentResult(io, flags, muting, ({ document }) => {
       const { schedules } = document();

@@ -21,6 +21,9 @@ const DETAIL = /^\s+(?!\s|\[?caused?\b)/i;
 const FRAME =
   /^#\d+ |^goroutine \d+ \[|^[\w./*()-]+\.[\w.[\]]+\(.*\)$|^note: .*BACKTRACE|^Traceback |^The above exception |^During handling |^Stack trace:/;
 
+/** Before an uncaught error, Node prints its place, its line of source code, and a caret. */
+const NODE_SOURCE = /^\S.*:\d+\n.*\n[ \t]*\^+[ \t]*$/gm;
+
 /** An error that ends with a colon continues on the next line. */
 function joinContinuations(lines: readonly string[]): readonly string[] {
   const continuesAfter = (index: number): boolean => {
@@ -67,7 +70,9 @@ function lengthOf(lines: readonly string[]): number {
  * It masks before it cuts, because a cut can hide what marks a secret.
  */
 export function errorLines(log: string): readonly string[] {
-  const visible = visibleOutput(log.split('\n').map(plainLine).join('\n')).split('\n');
+  const visible = visibleOutput(log.split('\n').map(plainLine).join('\n'))
+    .replace(NODE_SOURCE, '')
+    .split('\n');
   const all = joinContinuations(visible.filter((line) => /[\p{L}\d]/u.test(line)));
   const statements = all.filter((line) => !DETAIL.test(line) && !FRAME.test(line));
   const lines = statements.length > 0 ? statements : all;

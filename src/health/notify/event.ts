@@ -30,6 +30,8 @@ export interface AlertEvent {
   /** The alert ended before the sink received its start. */
   readonly missed: boolean;
   readonly labels?: Alert['labels'];
+  /** The next slot of a rare schedule, which a mute must not cover. */
+  readonly muteUntil?: Instant | undefined;
 }
 
 export function isUnannounced({ progress, announcedAt }: Alert): boolean {
@@ -47,6 +49,7 @@ export function eventOf(alert: Alert, { observations }: View): AlertEvent {
     flapping,
     labels,
     note: seen?.note,
+    muteUntil: seen?.rareSlot,
     missed: false,
   };
   if (ending !== undefined)

@@ -27,7 +27,7 @@ function pauseText(key: ObjectKey, { since, isSuspended, isBackup, isForecastOnl
   const resume = shell`minutehand resume ${key.kind.toLowerCase()}/${key.name} -n ${key.namespace}`;
   const remedy = isForecastOnly ? 'resume it in its manifest' : `run ${resume}`;
   if (!isBackup)
-    return `it has been suspended since ${formatInstant(since)}; if that is not intended, ${remedy}`;
+    return `suspensions have skipped all its slots since ${formatInstant(since)}; if that is not intended, ${remedy}`;
   const advice = isSuspended
     ? `it is suspended; run ${resume}`
     : 'its slots are excluded; check minutehand.dev/except';
@@ -65,8 +65,8 @@ export function duePauses(
   isWhole: boolean,
 ): { readonly events: readonly AlertEvent[]; readonly kept: ReportedPauses } {
   const current = new Map(currentPauses(view).map((event) => [pauseId(event.key), event]));
-  const isOfBackup = ({ key }: AlertEvent): boolean =>
-    view.observations.get(keyId(key))?.longPause?.isBackup === true;
+  const pauseOf = ({ key }: AlertEvent): Pause | undefined => view.observations.get(keyId(key))?.longPause;
+  const isOfBackup = (event: AlertEvent): boolean => pauseOf(event)?.isBackup === true;
   const judged = lazy(
     () =>
       new Set(
@@ -89,7 +89,8 @@ export function duePauses(
     Math.max(0, (view.bytes * SPACE_SHARE * share) / RECORD_BYTES - used);
   const plans = [...current.values()].filter(isOfBackup).slice(0, room(1, records.length));
   const others = [...current.values()]
-    .filter((event) => !isOfBackup(event))
+    // A schedule that has been resumed for good only waits for its next slot.
+    .filter((event) => !isOfBackup(event) && pauseOf(event)?.isSuspended)
     .slice(0, room(OTHERS_SHARE, records.length + plans.length));
   return { events: [...plans, ...others], kept: Object.fromEntries(records) };
 }
@@ -101,15 +102,6 @@ export function withReported(
   now: Instant,
 ): ReportedPauses {
   return { ...kept, ...Object.fromEntries(events.map(({ key }) => [pauseId(key), now])) };
-}
-
-/** A pause for which the message had no room stays due. */
-export function withoutUnnamed(
-  reported: ReportedPauses | undefined,
-  unnamed: readonly AlertEvent[],
-): ReportedPauses {
-  const ids = new Set(unnamed.filter(isPause).map(({ key }) => pauseId(key)));
-  return Object.fromEntries(Object.entries(reported ?? {}).filter(([id]) => !ids.has(id)));
 }
 
 export function isPause({ health }: Pick<AlertEvent, 'health'>): boolean {

@@ -46,10 +46,11 @@ function unexplainedSlots(
 /** Adds a successful run for each vanished Job whose completion an event shows. */
 export function withCompletedJobs(entry: Entry, context: HealthContext): Entry {
   const { apiVersion, metadata } = entry.schedule.object;
-  const { ttlSeconds } = entry.schedule;
+  const { ttlSeconds, history } = entry.schedule;
   // `tolerance` is the allowed delay of a tick. A Job that stays for longer than that is seen by one.
   const hasShortTtl = ttlSeconds !== undefined && ttlSeconds <= context.tolerance;
-  if (entry.kind.run.kind !== 'Job' || !hasShortTtl) return entry;
+  const keepsNoSuccess = history.some(({ phases, limit }) => limit === 0 && phases.includes('succeeded'));
+  if (entry.kind.run.kind !== 'Job' || !(hasShortTtl || keepsNoSuccess)) return entry;
   const slots = unexplainedSlots(entry, context);
   if (slots.length === 0) return entry;
   const namespace = metadata.namespace ?? '';

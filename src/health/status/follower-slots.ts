@@ -126,5 +126,6 @@ export function withPredecessorWaits(entry: Entry, series: RunSeries, context: H
   const whyExpired = (): string | undefined =>
     decision.state === 'expired' ? lostTurn(due.slot) : undefined;
   const obstacle = (): string | undefined => series.obstacle?.() ?? whyExpired();
-  return { ...series, lostTurn, obstacle, missed: lateSince(facts, due.slot) };
+  const missed = lateSince(facts, due.slot);
+  return { ...series, lostTurn, obstacle, missed, heldSlot: missed === series.missed ? undefined : due.slot };
 }

@@ -53,6 +53,8 @@ export interface RunSeries {
   readonly reportsQueuedRuns?: boolean;
   /** The first slot that should have a run and has none. */
   readonly missed?: Instant | undefined;
+  /** That slot, if `missed` is the later time at which its predecessor has released it. */
+  readonly heldSlot?: Instant | undefined;
   /** The top-level fields of the spec that determine which slots run. */
   readonly timingFields: readonly unknown[];
   /** The scheduler starts a missed slot right after an edit or a resume. */

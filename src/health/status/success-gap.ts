@@ -6,12 +6,13 @@
 import { createdAt } from '#core/decide/stuck-run.ts';
 import { type AnyEntry, triggersOf } from '#core/forecast/entries.ts';
 import type { CompiledTrigger } from '#core/forecast/triggers.ts';
-import { exceedsSuccessGap, maxSuccessGapOf } from '#core/object/success-gap.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { exceedsSuccessGap, MAX_SUCCESS_GAP_ANNOTATION, maxSuccessGapOf } from '#core/object/success-gap.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { plainCause } from '#kubernetes/pods/cause.ts';
 import { freezeText } from './freeze.ts';
-import { type Diagnosis, isUnhealthyReason, type RunFacts, STATE_BY_REASON } from './health.ts';
+import { type Diagnosis, isUnhealthyReason, type RunFacts, STATE_BY_REASON, withProblem } from './health.ts';
 import type { RunSeries } from './run-series.ts';
 
 type Health = Diagnosis & RunFacts;
@@ -39,11 +40,23 @@ function mayHideSuccess(entry: AnyEntry, series: ReadonlyMap<string, RunSeries>,
   });
 }
 
-function causeOf({ reason, message, freeze }: Health): string {
+function causeOf({ reason, message, freeze, activeRun }: Health, next: Instant | undefined): string {
   if (freeze !== undefined) return freezeText(freeze);
   if (reason === 'Suspended') return `${message}; resume it, and its next success ends this`;
-  const isOnSchedule = reason === 'Succeeded' || reason === 'FailingIntermittently';
-  return isOnSchedule ? 'no later slot has finished; check the schedule and its last edit' : message;
+  if (reason !== 'Succeeded' && reason !== 'FailingIntermittently') return message;
+  if (activeRun !== undefined) {
+    const { name = 'a run', since } = activeRun;
+    return `${name} is still active${since === undefined ? '' : `, and started at ${formatInstant(since)}`}`;
+  }
+  return next === undefined ? 'it has no further slot' : `its next slot is ${formatInstant(next)}`;
+}
+
+/** A value that cannot be read turns the guarantee off, which its owner must hear of. */
+function findInvalidGap({ metadata }: KubeObject): Diagnosis | undefined {
+  const isInvalid =
+    metadata.annotations?.[MAX_SUCCESS_GAP_ANNOTATION] !== undefined && !maxSuccessGapOf(metadata);
+  const message = `${MAX_SUCCESS_GAP_ANNOTATION} is not a duration, so its guarantee is off; use a value such as 26h`;
+  return isInvalid ? { reason: 'Misconfigured', message } : undefined;
 }
 
 /** @param series the schedule's judged series, by name */
@@ -52,11 +65,14 @@ export function withSuccessGap<T extends Health>(
   entry: AnyEntry,
   series: ReadonlyMap<string, RunSeries>,
   now: Instant,
+  next: Instant | undefined,
 ): T {
   const { object } = entry.schedule;
   const { reason, lastSuccess } = health;
-  if (!exceedsSuccessGap(object.metadata, lastSuccess, now)) return health;
   if (reason === 'Deleting' || reason === 'Unreadable') return health;
+  const invalid = findInvalidGap(object);
+  if (invalid !== undefined) return { ...health, ...withProblem(health, invalid) };
+  if (!exceedsSuccessGap(object.metadata, lastSuccess, now)) return health;
   if (mayHideSuccess(entry, series, now)) {
     const isJudged = isUnhealthyReason(health) || STATE_BY_REASON[reason] === 'unknown';
     const message = `max-success-gap cannot be checked, because the time of the last success is not recorded; ${health.message}`;
@@ -75,7 +91,7 @@ export function withSuccessGap<T extends Health>(
     reason: 'SuccessOverdue',
     message,
     since: from + seconds,
-    cause: plainCause(causeOf(health)),
+    cause: plainCause(causeOf(health, next)),
     logs: undefined,
     logTail: undefined,
     isSuccessOverdue: true,

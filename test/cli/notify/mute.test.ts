@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest';
-import { HOUR, nativeCronJob, START, simulatedCluster, time } from '#test/app/reconcile/history/cluster.ts';
+import {
+  DAY,
+  every,
+  HOUR,
+  nativeCronJob,
+  START,
+  simulatedCluster,
+  time,
+} from '#test/app/reconcile/history/cluster.ts';
 
 const MUTE = 'minutehand.dev/mute';
 const withMetadata = (job, metadata) => ({ ...job, metadata: { ...job.metadata, ...metadata } });
@@ -39,6 +47,37 @@ test('a mute ends the alert, shows in status and explain, and a new alert starts
   expect((await w.run('status')).stdout).not.toContain('muted');
 });
 
+test("a rare job's printed mute ends at its next slot, a chat's reminders continue after a mute, and a new failure is news", async () => {
+  const monthly = withMetadata(
+    { ...report, spec: { ...report.spec, schedule: '0 0 1 * *' } },
+    { annotations: {} },
+  );
+  const config = {
+    cronJob: 'manage',
+    notifications: { sinks: [{ name: 'chat', type: 'slack', urlEnv: 'HOOK' }] },
+  };
+  const w = world([monthly], { config, fate: () => ({ outcome: 'failed', seconds: 30 }) });
+  const FIRST = START + 23 * DAY;
+  async function messagesOn(from, days) {
+    await w.ticksAt(every(DAY, FIRST + from * DAY + 120, days));
+    return w.pushed.splice(0).map(({ body }) => JSON.parse(body).text);
+  }
+  await w.tickAt(FIRST + 10);
+  const [, reminder] = await messagesOn(0, 2);
+  const [, printed] = /Mute: `minutehand (.*)`/.exec(reminder);
+  expect(printed).toBe('mute cronjob/report -n shop --until 2026-08-01T00:00:00Z');
+
+  await w.run('mute cronjob/report -n shop --for 7d');
+  expect(await messagesOn(2, 13)).toEqual([
+    expect.stringContaining('was muted'),
+    expect.stringContaining('has been failing since'),
+  ]);
+  await w.run(printed);
+  expect(await messagesOn(15, 16)).toEqual([expect.stringContaining('was muted')]);
+  await w.tickAt(FIRST + 31 * DAY + 10);
+  expect(await messagesOn(31, 1)).toEqual([expect.stringContaining('is failing')]);
+});
+
 test('--all covers one namespace and forecast-only kinds, and leaves a mute without an end', async () => {
   const w = world([report, withMetadata(sync, { annotations: { [MUTE]: 'true' } }), other, VELERO]);
   expect((await w.run('mute --all -n shop --for 1h')).code).toBe(0);
@@ -64,6 +103,7 @@ test('-l selects by label', async () => {
 test.each([
   ['mute cronjob/report -n shop', 64, 'specify --for'],
   ['mute cronjob/report -n shop --for 2', 64, 'has no unit'],
+  ['mute cronjob/report -n shop --until 2020-01-01', 64, 'is in the past'],
   ['mute --all --for 1h', 64, '-n NAMESPACE'],
   ['mute --for 1h', 64, 'specify KIND/NAME'],
   ['mute cronjob/report cronjob/repot -n shop --for 1h', 1, 'did you mean'],

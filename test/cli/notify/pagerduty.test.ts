@@ -33,7 +33,7 @@ async function pager(secret = KEY, notifications = { cluster: 'prod', sinks: [PA
   };
 }
 
-test('two failures in one tick open two incidents, which get no reminder and are resolved one by one', async () => {
+test('two failures in one tick open two incidents, which are triggered again as reminders and are resolved one by one', async () => {
   const p = await pager();
   const note = { annotations: { 'minutehand.dev/note': 'https://wiki.example/a?b=1' } };
   const opened = await p.tick(0, [broken('a', note), broken('b')]);
@@ -50,7 +50,7 @@ test('two failures in one tick open two incidents, which get no reminder and are
     },
   });
   expect((await p.tick(1, [healthy('a'), broken('b')])).actions).toEqual(['resolve a']);
-  expect((await p.tick(8 * 24 * 60, [broken('b')])).actions).toEqual([]);
+  expect((await p.tick(8 * 24 * 60, [broken('b')])).actions).toEqual(['trigger b']);
 });
 
 test.each([
@@ -118,10 +118,8 @@ test('a token of the REST API is named as the wrong kind of key, without being s
   expect(stdout + stderr).not.toContain('abcdefgh');
 });
 
-test.each([
-  [{ sinks: [PAGER] }, 'set notifications.cluster'],
-  [{ cluster: 'prod', sinks: [{ ...PAGER, remindAfter: '1h' }] }, 'gets no reminders'],
-])('the configuration %j is rejected', async (notifications, advice) => {
+test("a pager without the cluster's name is rejected", async () => {
+  const [notifications, advice] = [{ sinks: [PAGER] }, 'set notifications.cluster'];
   const readText = async () => JSON.stringify({ notifications });
   const { code, stderr } = await runMinutehand(['notify', 'test', '--config', 'config.yaml'], { readText });
   expect([code, stderr.replace(/\s+/g, ' ')]).toEqual([64, expect.stringContaining(advice)]);

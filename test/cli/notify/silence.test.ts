@@ -157,16 +157,113 @@ describe('a suspension without an annotation', () => {
     expect(w.pushed).toEqual([]);
   });
 
-  test('is not sent for a job that is suspended every night, even if that covers each of its slots', async () => {
-    const w = world([{ ...job, spec: { ...job.spec, startingDeadlineSeconds: 60 } }]);
+  test.each([
+    ['0 0 * * *', [9]],
+    ['0 * * * *', []],
+  ])('by a downscaler, each night, of the schedule %s is sent on the days %j', async (schedule, days) => {
+    const w = world([nativeCronJob('invoices', schedule, { startingDeadlineSeconds: 60 })]);
     await w.until(DAY + 12 * HOUR);
-    for (let day = 2; day < 16; day++) {
+    // The simulated controller knows no deadline, and would start the nightly slot in the morning.
+    if (days.length > 0) w.store.edit(keyOf(job), (one) => annotated(one, { stopped: 'true' }));
+    for (let day = 2; day < 20; day++) {
       w.suspend(job);
       await w.until(day * DAY + 6 * HOUR);
       w.suspend(job, false);
       await w.until(day * DAY + 12 * HOUR);
     }
-    expect(w.messages).toEqual([]);
+    const text = expect.stringContaining(`skipped all its slots since ${time(START + 2 * DAY)}`);
+    expect(w.messages).toEqual(days.map((day) => ({ at: day * DAY, text })));
+  });
+
+  test('is sent although no tick falls between the slot and the resume', async () => {
+    const w = world([nativeCronJob('invoices', '0 0 * * *', { startingDeadlineSeconds: 60 })]);
+    await w.until(DAY + 12 * HOUR);
+    const edit = (suspend: boolean, at: number) =>
+      w.store.edit(keyOf(job), (one) => {
+        const fieldsV1 = { 'f:spec': { 'f:suspend': {} } };
+        const managedFields = [
+          { manager: 'downscaler', operation: 'Update', time: time(START + at), fieldsV1 },
+        ];
+        const stopped = annotated(one, { stopped: 'true' });
+        return { ...one, metadata: { ...stopped.metadata, managedFields }, spec: { ...one.spec, suspend } };
+      });
+    for (let day = 2; day < 12; day++) {
+      edit(true, day * DAY - 4 * HOUR);
+      await w.ticksAt([START + day * DAY - 2 * HOUR]);
+      edit(false, day * DAY + 7 * HOUR);
+      await w.ticksAt([START + day * DAY + 12 * HOUR]);
+    }
+    expect(w.pushed).toMatchObject([{ body: expect.stringContaining('skipped all its slots') }]);
+  });
+});
+
+describe('a guarantee', () => {
+  const payout = annotated(nativeCronJob('payout', '0 0 * * *'), { [GAP]: '26h' });
+
+  test('that cannot be read alerts, and the job keeps running', async () => {
+    const w = world([annotated(payout, { [GAP]: 'one day' })]);
+    await w.until(DAY + 6 * HOUR);
+    expect(w.messages[0].text).toMatch(
+      /is invalid.*max-success-gap is not a duration, so its guarantee is off/,
+    );
+    expect([await w.row(), w.runs.length]).toMatchObject([{ reason: 'Misconfigured' }, 1]);
+  });
+
+  test('is reported once if its schedule stays deleted for an hour', async () => {
+    const [back, plain] = [
+      annotated(nativeCronJob('back', '0 0 * * *'), { [GAP]: '26h' }),
+      nativeCronJob('plain', '0 0 * * *'),
+    ];
+    const w = world([payout, back, plain]);
+    await w.until(DAY + 6 * HOUR);
+    const saved = w.find(back);
+    for (const one of [payout, back, plain]) w.store.remove(keyOf(one));
+    await w.until(DAY + 7 * HOUR, 20 * MINUTE);
+    w.store.put(saved);
+    await w.until(DAY + 12 * HOUR, 20 * MINUTE);
+    expect(w.messages).toEqual([
+      {
+        at: DAY + 7 * HOUR + 20 * MINUTE,
+        text: expect.stringMatching(
+          /1 schedule with a guarantee deleted.*\n`CronJob shop\/payout` is gone: .*max-success-gap/,
+        ),
+      },
+    ]);
+  });
+
+  test('is not reported as deleted if its schedule moves to another shard', async () => {
+    const w = world([payout]);
+    const tickShards = async (count: number, hour: number) => {
+      for (let index = 0; index < count; index++)
+        await w.tickAt(START + DAY + hour * HOUR, '--shard', `${index}/${count}`);
+    };
+    for (const [step, count] of [2, 3, 4, 5].entries())
+      for (const hour of [1, 3]) await tickShards(count, step * 4 + hour);
+    expect(w.pushed).toEqual([]);
+    w.store.remove(keyOf(payout));
+    for (const hour of [18, 20]) await tickShards(5, hour);
+    expect(w.pushed).toMatchObject([{ body: expect.stringContaining('is gone') }]);
+  });
+
+  test.each([
+    ['its active run', 4 * HOUR, '26h', /payout-\d+ is still active, and started at 2026-06-10T00:00:00Z/],
+    ['its next slot', 30, '20h', /its next slot is 2026-06-10T00:00:00Z/],
+  ])('that has passed names %s', async (_, seconds, gap, cause) => {
+    const job = annotated(payout, { [GAP]: gap, 'minutehand.dev/max-duration': '6h' });
+    const w = world([job], { fate: (nth) => ({ outcome: 'succeeded', seconds: nth === 0 ? 30 : seconds }) });
+    await w.tickAt(START + DAY + 2 * MINUTE);
+    await w.tickAt(START + DAY + Number.parseInt(gap, 10) * HOUR + 2 * MINUTE);
+    const ready = (one) => ({ ...one, status: { ...one.status, ready: 1 } });
+    w.store.edit(keyOf(w.runs.at(-1).object), ready);
+    expect((await w.row()).cause).toMatch(cause);
+  });
+
+  test('is shown by explain, with the note', async () => {
+    const w = world([annotated(payout, { 'minutehand.dev/note': 'See https://wiki.example/a?token=1' })]);
+    const { stdout } = await w.command('explain', 'cronjob/payout');
+    expect(stdout).toMatch(
+      /guarantee +a success at least every 26h\n +note +See https:..wiki.example.a\?token=1\n/,
+    );
   });
 });
 

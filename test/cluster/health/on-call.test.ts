@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import { beforeAll, expect, test, vi } from 'vitest';
 import { JOB } from '#kubernetes/api/resources.ts';
 import { CRON_JOB } from '#schedules/cron-job/resources.ts';
@@ -98,6 +99,26 @@ describeOnServer(
       expect(pages()).toMatchObject([trigger, { ...incident, event_action: 'resolve' }]);
     });
 
+    test('is paged again after resolving an incident by hand, and the printed rerun then resolves it', async () => {
+      const { site, command, chats, pages } = await onCall('repeated');
+      await finished(site, FAILURE, { metadata: { labels: { tier: 'critical' } }, successes: [-DAY] });
+      // PagerDuty ignores a trigger for an open incident, so only the one after its resolution pages.
+      await command(`minutehand reconcile --now ${site.time(2 * HOUR)}`);
+      await command(`minutehand reconcile --now ${site.time(4 * HOUR)}`);
+      const actions = () => pages().map(({ event_action }) => event_action);
+      expect(actions()).toEqual(['trigger']);
+
+      for (const result of [FAILURE, { work: DONE }]) {
+        await command(printed('Rerun', chats()[1][0]));
+        const rerun = (await site.list<Job>(JOB)).find((job) => !isFinished(job));
+        await end(site, await runOf(site, rerun), result);
+        await command('minutehand reconcile');
+        await setTimeout(1000);
+      }
+      expect(actions()).toEqual(['trigger', 'trigger', 'resolve']);
+      expect(new Set(pages().map(({ dedup_key }) => dedup_key)).size).toBe(1);
+    });
+
     test('silences a failure with the command in its reminder', async () => {
       const { site, command, chats, pages } = await onCall('reminded');
       await finished(site, FAILURE, {
@@ -120,7 +141,7 @@ describeOnServer(
           .join()
           .match(/CronJob reminded.*/g),
       ).toEqual([expect.stringContaining('was muted')]);
-      expect(pages().map(({ event_action }) => event_action)).toEqual(['trigger', 'resolve']);
+      expect(pages().map(({ event_action }) => event_action)).toEqual(['trigger', 'trigger', 'resolve']);
       const { schedules } = JSON.parse(await command('minutehand status -o json'));
       expect(schedules).toMatchObject([{ health: 'failing', mute: { until: expect.any(String) } }]);
     });

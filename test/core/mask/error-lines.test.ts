@@ -35,6 +35,11 @@ describe('the lines that are kept', () => {
       ["KeyError: 'id'"],
     ],
     [
+      "Node's source line of a throw",
+      "/app/main.js:3\nthrow new Error('no ' + name);\n^\n\nError: no ledger\n    at main (/app/main.js:3:7)\n\nNode.js v26.15.1\n",
+      ['Error: no ledger', 'Node.js v26.15.1'],
+    ],
+    [
       'a Java stack trace',
       `Exception: no connection\n${frames('\tat a.B.c(B.java:1)')}\nCaused by: UnknownHostException: db\n${frames('\tat a.B.d(B.java:2)')}\n\t... 9 more\n`,
       ['Exception: no connection', 'Caused by: UnknownHostException: db'],

@@ -4,6 +4,7 @@ import { formatInstant, instant } from '#core/time/instant.ts';
 import type { View } from '#health/notify/alerts.ts';
 import { toHealthObservations } from '#health/notify/observation.ts';
 import { planOutbox, type SinkPolicy, type SinkState } from '#health/notify/outbox.ts';
+import { shareSpace } from '#health/notify/shares.ts';
 import { type ScheduleHealth, STATE_BY_REASON } from '#health/status/health.ts';
 import { plainCause } from '#kubernetes/pods/cause.ts';
 import { CRON_JOB } from '#schedules/cron-job/resources.ts';
@@ -185,6 +186,23 @@ test.each([
     ]);
   },
 );
+
+test.each([
+  [
+    [10, 0, 0, 0],
+    [32.5, 22.5, 22.5, 22.5],
+  ],
+  [
+    [500, 10, 0, 0],
+    [90, 10, 0, 0],
+  ],
+  [
+    [500, 10, 60, 500],
+    [30, 10, 30, 30],
+  ],
+])('sinks that need %j of 100 bytes get %j', (needs, shares) => {
+  expect(shareSpace(100, needs)).toEqual(shares);
+});
 
 describe('with 10,000 broken schedules', () => {
   const rows = (reason: string, length = 10_000) =>

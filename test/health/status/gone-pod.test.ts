@@ -248,17 +248,21 @@ describe('a Job that is deleted between two ticks', () => {
   test.each([
     ['a tick has seen it run', [SLOT + 10]],
     ['no tick has seen it', []],
-  ])('with the event Completed is a success if %s, although the status lacks it', async (_input, earlier) => {
-    const cluster = await started(ttl(0));
-    await cluster.ticksAt(earlier);
-    cluster.removeAll('Job');
-    cluster.store.put(event('Job', 'Completed', 'Normal'));
-    await cluster.tickAt(END + 10);
-    cluster.removeAll('Event');
-    await cluster.tickAt(END + 2 * HOUR);
-    expect((await cluster.status()).schedules[0].reason).toBe('Succeeded');
-    expect(cluster.notifications()).toEqual([]);
-  });
+    ['no success is kept', [], { spec: { successfulJobsHistoryLimit: 0 } }],
+  ])(
+    'with the event Completed is a success if %s, although the status lacks it',
+    async (_input, earlier, settings = ttl(0)) => {
+      const cluster = await started(settings);
+      await cluster.ticksAt(earlier);
+      cluster.removeAll('Job');
+      cluster.store.put(event('Job', 'Completed', 'Normal'));
+      await cluster.tickAt(END + 10);
+      cluster.removeAll('Event');
+      await cluster.tickAt(END + 2 * HOUR);
+      expect((await cluster.status()).schedules[0].reason).toBe('Succeeded');
+      expect(cluster.notifications()).toEqual([]);
+    },
+  );
 
   test('makes later ticks read no pods or events', async () => {
     const cluster = await started(ttl(0));

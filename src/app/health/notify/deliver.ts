@@ -13,7 +13,7 @@ import {
   type SinkRequest,
   webhookRequest,
 } from '#health/render/notify/notification.ts';
-import { type BodyTemplate, READY_TEMPLATES, unnamedEvents } from '#health/render/notify/templates.ts';
+import { type BodyTemplate, READY_TEMPLATES } from '#health/render/notify/templates.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { page, readPager } from './page.ts';
 import { type Delivery, type DeliveryFailure, post } from './post.ts';
@@ -34,7 +34,7 @@ async function templatedRequest(
     return { reason: `its template fails: ${maskedText(rendered.problem)}`, isRejected: true };
   const url = new URL(address);
   for (const [name, value] of Object.entries(template.query ?? {})) url.searchParams.set(name, value);
-  return { ...jsonRequest(url.href, rendered.value), unnamed: unnamedEvents(notification, template) };
+  return jsonRequest(url.href, rendered.value);
 }
 
 async function requestOf(
@@ -114,5 +114,5 @@ export async function deliver(
   const request = await requestOf(ports, { ...sink, type }, notification, url);
   if ('reason' in request) return { failure: request };
   const failure = await post(ports, request, timeoutMs);
-  return failure ? { failure } : { unnamed: request.unnamed ?? [] };
+  return failure ? { failure } : {};
 }

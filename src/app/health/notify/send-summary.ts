@@ -155,7 +155,7 @@ function notificationOf(week: Week, cluster: string | undefined): Notification {
  */
 function plainText(notification: Notification, type?: SinkSettings['type']): string {
   const maxLength = type === 'discord' ? READY_TEMPLATES.discord.maxLength : undefined;
-  return [summaryOf(notification), ...plainBody(notification, maxLength).lines].join('\n');
+  return [summaryOf(notification), ...plainBody(notification, maxLength)].join('\n');
 }
 
 /** Returns the error, or null. If the service rejects the message, it sends a brief version instead. */

@@ -221,7 +221,10 @@ export const SIGNATURES = {
     { ...write, all: boolean },
   ],
   resumeMany: [{ store, names }, write],
-  mute: [{ store, names }, { ...write, all: boolean, forSeconds: number }, { forSeconds: number }],
+  mute: [
+    { store, names },
+    { ...write, all: boolean, forSeconds: number, until: date },
+  ],
   adopt: [named, { ...write, resetAnchor: boolean }],
   adoptMany: [
     { store, names },

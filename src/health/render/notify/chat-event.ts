@@ -1,5 +1,6 @@
 /** Arranges an event's message, cause and log for a chat, where the error comes first. */
 
+import { formatInstant } from '#core/time/instant.ts';
 import type { AlertEvent } from '#health/notify/event.ts';
 import { type Cause, causeText, isBareExit, joinCauses, withoutUsualReason } from '#kubernetes/pods/cause.ts';
 import { causeKey } from '#kubernetes/pods/same-cause.ts';
@@ -19,6 +20,7 @@ export interface ChatEvent extends EventDocument, Problem {
   /** Equal for events with the same cause and the same lines of a log. */
   readonly causeKey: string;
   readonly hasOnlyExitCode: boolean;
+  readonly muteUntil: string | undefined;
   /** The image that the cause names. */
   readonly image: string | undefined;
 }
@@ -61,6 +63,7 @@ export function chatEvent(event: AlertEvent, maxLength?: number): ChatEvent {
     ...problemOf(cause, document, maxLength),
     causeKey: causeKey(joinCauses(cause ?? message, ...(logTail?.lines ?? [])), key.name),
     hasOnlyExitCode: isOpen && document.logTail === undefined && isBareExit(cause),
+    muteUntil: event.muteUntil && formatInstant(event.muteUntil),
     image: cause?.map(({ detail = '' }) => /\bimage "([^"]+)"/.exec(detail)?.[1]).find(Boolean),
   };
 }

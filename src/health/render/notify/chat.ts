@@ -5,7 +5,7 @@ import type { AlertEvent } from '#health/notify/event.ts';
 import { furtherWarnings } from '#health/status/health.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { type ChatEvent, chatEvent } from './chat-event.ts';
-import { type Entry, entriesOf } from './entries.ts';
+import { type Entry, entriesByState, entriesOf } from './entries.ts';
 import { entryText, type Quote } from './entry-text.ts';
 import { inert } from './inert.ts';
 import { isRecovery, markOf, marksOf, titleMark } from './marks.ts';
@@ -26,6 +26,10 @@ const BRIEF_BYTES = 500;
 const COMPATIBLE_LENGTH = 2000;
 /** An upper bound for the lines after the events. */
 const FOOTER_LENGTH = 200;
+/** If the entries do not fit, this share of the space is for the names of the other schedules. */
+const NAMES_SHARE = 0.4;
+/** An upper bound for the start of an entry, with its first name. */
+const HEAD_BYTES = 260;
 const LONG_TEXT = 810;
 const ENTRY_TEXT_BYTES = 1200;
 const GOOGLE_CHAT_PATH = /\/v1\/spaces\/[^/]+\/messages$/;
@@ -36,12 +40,6 @@ interface ShownEntry {
   readonly named: Entry;
   readonly optional: readonly string[];
   text: string;
-}
-
-interface ChatBody {
-  readonly lines: readonly string[];
-  /** The events of the entries for which the message has no room. A later message has them. */
-  readonly unnamed: readonly AlertEvent[];
 }
 
 /** Keeps the schedules whose names fit into this many bytes, and at least one. */
@@ -77,18 +75,19 @@ function addOptionalParts(shown: readonly ShownEntry[], spareBytes: number): voi
   }
 }
 
-/** Returns the entries that fit with their errors. An entry is shortened only if it exceeds a whole message. */
+/** Returns the entries that fit with their errors. An entry is shortened only if it exceeds all of the space. */
 function shownEntries(
-  events: readonly ChatEvent[],
+  entries: readonly Entry[],
   quote: Quote,
   bytes: number,
   { isBrief, isMixed }: Readonly<Record<'isBrief' | 'isMixed', boolean>>,
 ): readonly ShownEntry[] {
   const shown: ShownEntry[] = [];
   let left = bytes;
-  for (const whole of entriesOf(events)) {
+  for (const whole of entries) {
     // The other half is for the cause, and for further entries.
-    const named = withinBytes(whole, quote, left / 2);
+    const needsNoHalf = isBrief && whole === entries.at(-1);
+    const named = withinBytes(whole, quote, needsNoHalf ? left - HEAD_BYTES : left / 2);
     const { head, essential, optional } = entryText(whole, named, quote);
     const start = isMixed ? `${markOf(whole[0])} ${head}` : head;
     const text = isBrief ? start : extended(start, essential, bytes);
@@ -98,6 +97,22 @@ function shownEntries(
   }
   if (!isBrief) addOptionalParts(shown, left);
   return shown;
+}
+
+/** All entries if they fit. Otherwise the first ones, and then the names of the others without their causes. */
+function fittedEntries(
+  events: readonly ChatEvent[],
+  quote: Quote,
+  bytes: number,
+  style: Readonly<Record<'isBrief' | 'isMixed', boolean>>,
+): readonly ShownEntry[] {
+  const entries = entriesOf(events);
+  const all = shownEntries(entries, quote, bytes, style);
+  if (all.length === entries.length) return all;
+  const first = shownEntries(entries, quote, bytes * (1 - NAMES_SHARE), style);
+  const others = entries.filter((entry) => !first.some(({ whole }) => whole === entry));
+  const left = first.reduce((rest, { text }) => rest - sizeOf(text), bytes);
+  return [...first, ...shownEntries(entriesByState(others.flat()), quote, left, { ...style, isBrief: true })];
 }
 
 /** A cause often has an error and then its remedy. It stays whole if the entry still fits into the shortest message. */
@@ -124,27 +139,26 @@ function unreadLines({ unread }: Notification, quote: Quote): readonly string[] 
   ];
 }
 
-function chatBody(notification: Notification, quote: Quote, bytes: number): ChatBody {
+function chatBody(notification: Notification, quote: Quote, bytes: number): readonly string[] {
   const { events, untracked, gaps = [], isTest, report, isBrief = false } = notification;
-  if (isTest) return { lines: ['Notifications reach this destination. No action is needed.'], unnamed: [] };
-  if (report) return { lines: report.lines(quote, isBrief ? BRIEF_BYTES : bytes), unnamed: [] };
-  const remaining = new Map(events.map((event) => [chatDocument(event, quote), event]));
+  if (isTest) return ['Notifications reach this destination. No action is needed.'];
+  if (report) return report.lines(quote, isBrief ? BRIEF_BYTES : bytes);
   const opening = [...unreadLines(notification, quote), ...gapLines(gaps, quote)];
   const left = (isBrief ? BRIEF_BYTES : bytes) - opening.join('\n').length;
   // The title's mark is enough if it applies to every entry.
   const isMixed = marksOf(notification).length > 1;
-  const shown = shownEntries([...remaining.keys()], quote, left, { isBrief, isMixed });
-  for (const document of shown.flatMap(({ whole }) => whole)) remaining.delete(document);
+  const documents = events.map((event) => chatDocument(event, quote));
+  const shown = fittedEntries(documents, quote, left, { isBrief, isMixed });
   const lines = [...opening, ...shown.map(({ text }) => text)];
   const omitted = events.length - shown.flatMap(({ named }) => named).length;
   if (omitted > 0) lines.push(`${grouped(omitted)} more are not shown.`);
   if (untracked > 0) lines.push(`${untrackedText(untracked)}.`);
   if (omitted + untracked > 0) lines.push(`For the full list, run ${quote('minutehand status -A')}.`);
-  return { lines, unnamed: [...remaining.values()] };
+  return lines;
 }
 
 /** @param maxLength the limit of the whole message, with its summary */
-export function plainBody(notification: Notification, maxLength = Infinity): ChatBody {
+export function plainBody(notification: Notification, maxLength = Infinity): readonly string[] {
   const bytes = Math.min(EVENTS_BYTES, maxLength - FOOTER_LENGTH - summaryOf(notification).length);
   return chatBody(notification, (text) => text, bytes);
 }
@@ -159,12 +173,11 @@ export function slackRequest(notification: Notification, url: string): SinkReque
   const title = `${titleMark(notification)}*${summaryOf(notification)}*`;
   const bytes =
     hostname === 'hooks.slack.com' ? EVENTS_BYTES : COMPATIBLE_LENGTH - FOOTER_LENGTH - title.length;
-  const { lines, unnamed } = chatBody(notification, slackQuote, bytes);
-  const text = [title, ...lines].join('\n');
+  const text = [title, ...chatBody(notification, slackQuote, bytes)].join('\n');
   // Google Chat rejects unknown fields.
   const isTextOnly = notification.isBrief || GOOGLE_CHAT_PATH.test(pathname);
   const body = isTextOnly ? { text } : { text, unfurl_links: false, unfurl_media: false };
-  return { ...jsonRequest(url, body), unnamed };
+  return jsonRequest(url, body);
 }
 
 export function ntfyRequest(notification: Notification, url: string): SinkRequest {
@@ -180,6 +193,5 @@ export function ntfyRequest(notification: Notification, url: string): SinkReques
     ...(isBad && { Priority: 'high', Tags: 'warning' }),
     ...(isRecovery(notification) && { Tags: 'white_check_mark' }),
   };
-  const { lines, unnamed } = plainBody(notification);
-  return { url, headers, body: lines.join('\n') || headers.Title, unnamed };
+  return { url, headers, body: plainBody(notification).join('\n') || headers.Title };
 }

@@ -8,6 +8,7 @@ export interface Subject extends Pick<AlertEvent, 'status' | 'reason'> {
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
+  readonly muteUntil?: string | undefined;
 }
 
 const WITH_LOGS: readonly string[] = ['CronJob.batch', 'Plan.backups.cozystack.io'];
@@ -39,7 +40,9 @@ export function rerunCommand(subject: Subject): string | undefined {
 }
 
 export function muteCommand(subject: Subject): string | undefined {
-  return subject.status === 'reminder' ? `${commandFor('mute', subject)} --for 7d` : undefined;
+  const { status, muteUntil } = subject;
+  const end = muteUntil === undefined ? '--for 7d' : `--until ${muteUntil}`;
+  return status === 'reminder' ? `${commandFor('mute', subject)} ${end}` : undefined;
 }
 
 export function latestLogCommand(subject: Subject): string | undefined {
@@ -59,5 +62,6 @@ export function anyCommand(
     kind: isShared('kind') && isShared('group') ? first.kind : ANY_KIND,
     namespace: isShared('namespace') ? first.namespace : 'NAMESPACE',
     name: 'NAME',
+    muteUntil: isShared('muteUntil') ? first.muteUntil : 'NEXT_SLOT',
   });
 }

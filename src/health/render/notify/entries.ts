@@ -1,6 +1,7 @@
 /** Groups the events of a chat message, so that one cause is one entry. */
 
 import { EVENT_STATUSES } from '#health/notify/event.ts';
+import { isLostGuarantee } from '#health/notify/guarantees.ts';
 import type { ChatEvent } from './chat-event.ts';
 
 /** Events with the same status and cause. */
@@ -35,5 +36,13 @@ export function entriesOf(events: readonly ChatEvent[]): readonly Entry[] {
   const sorted = events.toSorted((a, b) => rank(a) - rank(b));
   return groupsBy(sorted, entryKey).flatMap((group) =>
     group.length <= MAX_SEPARATE ? groupsBy(group, ownFacts) : [group],
+  );
+}
+
+/** Groups the events whose causes a message has no room for. */
+export function entriesByState(events: readonly ChatEvent[]): readonly Entry[] {
+  const plain = events.map((event) => ({ ...event, hasOnlyExitCode: false }));
+  return groupsBy(plain, (event) =>
+    event.endedAt === null ? `${event.status} ${event.health} ${isLostGuarantee(event)}` : event.status,
   );
 }

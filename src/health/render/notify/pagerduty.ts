@@ -26,8 +26,11 @@ function incidentKey(cluster: string, id: string): string {
 }
 
 /** An alert that ended before it was sent pages nobody. It is still resolved, because a trigger may have timed out. */
-export function pagerEvent(event: AlertEvent, { cluster = '' }: Notification): PagerEvent {
-  const key = incidentKey(cluster, keyId(event.key));
+export function pagerEvent(
+  event: AlertEvent,
+  { cluster = '', incidentCluster = cluster }: Notification,
+): PagerEvent {
+  const key = incidentKey(incidentCluster, keyId(event.key));
   if (event.endedAt !== undefined) return { event_action: 'resolve', dedup_key: key };
   const document = eventDocument(event);
   const { namespace, name, health, reason, message, cause, since } = document;

@@ -1,7 +1,6 @@
 /** The variables of a templated body, and the ready bodies. Each string in a body is a Liquid template. */
 
 import type { JsonObject } from '#core/object/object.ts';
-import type { AlertEvent } from '#health/notify/event.ts';
 import { plainBody } from './chat.ts';
 import { titleMark } from './marks.ts';
 import { type Notification, notificationDocument } from './notification.ts';
@@ -74,7 +73,7 @@ export const READY_TEMPLATES = { teams: TEAMS, telegram: TELEGRAM, discord: DISC
 /** The fields of a webhook's document, and the message as plain text. */
 export function templateVariables(notification: Notification, { maxLength }: BodyTemplate): JsonObject {
   const document = notificationDocument(notification);
-  const lines = plainBody(notification, maxLength).lines.flatMap((entry) => entry.split('\n'));
+  const lines = plainBody(notification, maxLength).flatMap((entry) => entry.split('\n'));
   const shard = document.shard && { ...document.shard };
   // A template fails on an undefined variable, so every event has every field.
   const events = document.events.map((event) => ({
@@ -86,17 +85,4 @@ export function templateVariables(notification: Notification, { maxLength }: Bod
     ...event,
   }));
   return { ...document, shard, events, mark: titleMark(notification), lines, text: lines.join('\n') };
-}
-
-/** The events that the body leaves out. Only the variables `lines` and `text` are limited in length. */
-export function unnamedEvents(
-  notification: Notification,
-  { body, maxLength }: BodyTemplate,
-): readonly AlertEvent[] {
-  const code =
-    JSON.stringify(body)
-      .match(/\{\{.*?\}\}|\{%.*?%\}/g)
-      ?.join() ?? '';
-  const isLimited = /\b(lines|text)\b/.test(code) && !/\bevents\b/.test(code);
-  return isLimited ? plainBody(notification, maxLength).unnamed : [];
 }

@@ -142,7 +142,10 @@ test('a follower is overdue five minutes after its release, and not from its slo
   const cluster = clusterOf([EXTRACT, LOAD], { minutes: { extract: 180 } });
   await cluster.ticksAt([clock(3), clock(4), clock(5)]);
   expect((await cluster.healthAt(clock(6, 4))).health).not.toBe('overdue');
-  expect((await cluster.healthAt(clock(6, 6))).reason).toBe('SlotNotStarted');
+  expect(await cluster.healthAt(clock(6, 6))).toMatchObject({
+    reason: 'SlotNotStarted',
+    message: expect.stringContaining('was due 2 h 6 min'),
+  });
 });
 
 test('a slot that has expired in the wait is overdue five minutes after the predecessor succeeds', async () => {

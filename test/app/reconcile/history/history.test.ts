@@ -226,6 +226,25 @@ describe('what is recorded', () => {
     expect((await cluster.status()).history.state).toBe('current');
   });
 
+  test('a resumed CronWorkflow is overdue only for a slot after its suspension', async () => {
+    const workflow = {
+      apiVersion: 'argoproj.io/v1alpha1',
+      kind: 'CronWorkflow',
+      metadata: { name: 'report', namespace: 'shop', uid: 'report', creationTimestamp: time(START) },
+      spec: { schedules: ['0 3 * * *'], timezone: 'UTC', workflowSpec: {}, suspend: true },
+      status: { lastScheduledTime: time(START + 3 * HOUR), succeeded: 1, failed: 0, phase: 'Active' },
+    };
+    const cluster = simulatedCluster([workflow]);
+    await cluster.ticksAt([START + 4 * HOUR, START + DAY + 3 * HOUR + 660]);
+    cluster.store.edit(keyOf(workflow), (one) => ({ ...one, spec: { ...one.spec, suspend: undefined } }));
+    const states = [];
+    for (const at of [START + DAY + 4 * HOUR, START + 2 * DAY + 4 * HOUR]) {
+      await cluster.tickAt(at);
+      states.push((await cluster.status()).schedules[0].health);
+    }
+    expect(states).toEqual([expect.not.stringContaining('overdue'), 'overdue']);
+  });
+
   test('the totals of a CronWorkflow give the outcomes of Workflows that no tick saw', async () => {
     const workflow = {
       apiVersion: 'argoproj.io/v1alpha1',

@@ -137,13 +137,24 @@ describe('jobs that fail together', () => {
     expect(text).not.toContain('flapping');
   });
 
-  test('120 with one error and their own notes are one entry, and none waits for a later message', () => {
+  test('120 with one error and their own notes are one entry', () => {
     const events = differing(...Array.from({ length: 120 }, (_, index) => ({ note: `ask team ${index}` })));
-    const { body, unnamed } = slackRequest(of(events), URL);
-    expect(unnamed).toEqual([]);
-    expect(JSON.parse(body).text).toMatch(
+    expect(slackText(of(events))).toMatch(
       /120 schedules are failing.*Note for `CronJob shop\/job-0`: `ask team 0`/s,
     );
+  });
+
+  test('60 with their own errors are one message, which names or counts each', () => {
+    const words = Array.from(
+      { length: 60 },
+      (_, index) => `${'abcdefghij'[index % 10]}-${'uvwxyz'[index % 6]}-${'klmnop'[Math.floor(index / 10)]}`,
+    );
+    const text = slackText(
+      of(differing(...words.map((word) => ({ cause: `no database ${word}` })))),
+    );
+    const named = new Set(text.match(/shop\/job-\d+/g)).size;
+    const counted = Number(/(\d+) more are not shown/.exec(text)?.[1] ?? 0);
+    expect([named + counted, named > 30, text.includes('no database a-u-k')]).toEqual([60, true, true]);
   });
 
   test('four get one command to rerun any of them', () => {
