@@ -14,6 +14,7 @@ import { schedulerOf } from '#app/health/next-run/read-scheduler.ts';
 import { checkReferences } from '#app/health/next-run/reference-check.ts';
 import { type HealthReadResult, readHealth } from '#app/health/status/read-health.ts';
 import { readSettings } from '#app/session/config/settings.ts';
+import { withStoredHistory } from '#app/session/history/command-history.ts';
 import type { RepositorySource } from '#app/session/load/manifest-source.ts';
 import {
   buildErrors,
@@ -88,12 +89,17 @@ function withBackupTriggers(entry: AnyEntry): AnyEntry {
   return { ...entry, triggers: entry.triggers.filter(({ name }) => name === wanted) };
 }
 
-function backupHealth(evaluation: Evaluation): Promise<HealthReadResult> {
+async function backupHealth(evaluation: Evaluation): Promise<HealthReadResult> {
   const { tick, changeSet } = evaluation;
   const entries = new Map(
     [...tick.reconciliation.entries].map(([id, entry]) => [id, withBackupTriggers(entry)]),
   );
-  return readHealth(evaluation, { ...tick, reconciliation: { ...tick.reconciliation, entries } }, changeSet);
+  const read = (session: Session): Promise<HealthReadResult> =>
+    readHealth(session, { ...tick, reconciliation: { ...tick.reconciliation, entries } }, changeSet);
+  const health = await read(evaluation);
+  // Only the run history shows that a backup has succeeded despite a doubt.
+  const hasDoubts = health.rows.some(({ reason }) => reason === 'NextRunUncertain');
+  return hasDoubts ? read(await withStoredHistory(evaluation)) : health;
 }
 
 function annotationWarnings(

@@ -98,6 +98,21 @@ describe('a Plan that has succeeded', () => {
     expect((await cluster.status(later(3)))['pa']).toBe('Succeeded: the last run succeeded');
   });
 
+  test('protects its claim once it has succeeded without its Service', async () => {
+    const cluster = await clusterWith(objects, { config });
+    cluster.server.edit(keyOf(ofKind(objects, 'StatefulSet')), (one) => ({
+      ...one,
+      spec: { ...one.spec, volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim().spec }] },
+    }));
+    const states = async (now: string) =>
+      JSON.parse((await cluster.run('coverage -A -o json', now)).stdout).data.map((row) => row.coverage);
+    await cluster.tick(NOW);
+    expect(await states(NOW)).toEqual(['unknown']);
+    succeedAt(cluster, later(1));
+    await cluster.tick(later(2));
+    expect(await states(later(2))).toEqual(['protected']);
+  });
+
   test('is misconfigured once a tick sees its server scaled to zero', async () => {
     const cluster = await clusterWith([...objects, service], { config });
     await cluster.tick(NOW);
