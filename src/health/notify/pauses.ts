@@ -27,7 +27,7 @@ function pauseText(key: ObjectKey, { since, isSuspended, isBackup, isForecastOnl
   const resume = shell`minutehand resume ${key.kind.toLowerCase()}/${key.name} -n ${key.namespace}`;
   const remedy = isForecastOnly ? 'resume it in its manifest' : `run ${resume}`;
   if (!isBackup)
-    return `suspensions have skipped all its slots since ${formatInstant(since)}; if that is not intended, ${remedy}`;
+    return `suspensions have skipped all its slots since ${formatInstant(since)}; if that is not intended, ${remedy}, or move its slots out of the hours of a downscaler`;
   const advice = isSuspended
     ? `it is suspended; run ${resume}`
     : 'its slots are excluded; check minutehand.dev/except';

@@ -48,7 +48,8 @@ function causeOf({ reason, message, freeze, activeRun }: Health, next: Instant |
     const { name = 'a run', since } = activeRun;
     return `${name} is still active${since === undefined ? '' : `, and started at ${formatInstant(since)}`}`;
   }
-  return next === undefined ? 'it has no further slot' : `its next slot is ${formatInstant(next)}`;
+  const coming = next === undefined ? 'it has no further slot' : `its next slot is ${formatInstant(next)}`;
+  return `the gap without a success is too long, and ${coming}`;
 }
 
 /** A value that cannot be read turns the guarantee off, which its owner must hear of. */

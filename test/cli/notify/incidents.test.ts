@@ -7,26 +7,27 @@ import {
   nativeCronJob,
   START,
   simulatedCluster,
+  time,
 } from '#test/app/reconcile/history/cluster.ts';
 
 const PAGER = { name: 'pager', type: 'pagerduty', urlEnv: 'HOOK' };
 
 /** @param runs `x` for each run that fails */
-function paged(schedule: string, runs: string, sinks = [PAGER], jobs = ['payout']) {
+function paged(schedule: string, runs: string, sinks = [PAGER], jobs = ['payout'], seconds = 30) {
   const notifications = { cluster: 'prod', sinks };
   const cluster = simulatedCluster(
     jobs.map((name) => nativeCronJob(name, schedule)),
     {
       config: { notifications },
       sinkUrl: 'http://hook.example/?routing_key=key',
-      fate: (nth) => ({ outcome: runs[nth] === 'x' ? 'failed' : 'succeeded', seconds: 30 }),
+      fate: (nth) => ({ outcome: runs[nth] === 'x' ? 'failed' : 'succeeded', seconds }),
     },
   );
   async function eventsAt(at: number) {
     await cluster.tickAt(at);
     return cluster.pushed.splice(0).map(({ body }) => JSON.parse(body));
   }
-  return { notifications, eventsAt };
+  return { notifications, eventsAt, command: cluster.command };
 }
 
 test.each([
@@ -52,6 +53,19 @@ test('after the cluster is renamed, an incident keeps its key, and the next one 
     notifications.cluster = 'prod-eu';
   }
   expect(keys).toEqual(['prod', 'prod', 'prod', 'prod-eu']);
+});
+
+test.each([
+  ['x.', []],
+  ['xx', ['trigger']],
+])('after a mute that ends at a slot, the runs %s page only for a new failure', async (runs, expected) => {
+  const { eventsAt, command } = paged('0 0 * * *', runs, [PAGER], ['payout'], 600);
+  await eventsAt(START + DAY + HOUR);
+  await command('mute', 'cronjob/payout', '-n', 'shop', '--until', time(START + 2 * DAY));
+  expect(await eventsAt(START + DAY + 2 * HOUR)).toMatchObject([{ event_action: 'resolve' }]);
+  await eventsAt(START + DAY + 5 * HOUR);
+  expect(await eventsAt(START + 2 * DAY + 60)).toEqual([]);
+  expect((await eventsAt(START + 2 * DAY + HOUR)).map(({ event_action }) => event_action)).toEqual(expected);
 });
 
 test('beside 19 idle sinks, one tracks 100 failures', async () => {

@@ -204,6 +204,14 @@ test.each([
   expect(shareSpace(100, needs)).toEqual(shares);
 });
 
+test('a repeated page for a new failure waits for an active rerun', () => {
+  const tick = sink({ ...WEBHOOK, reachesPeople: true }, 100_000, { repeatsFailures: true });
+  const failed = (minute: number) => ({ ...row('RunFailed'), lastFailure: instant(START + minute * 60) });
+  tick(0, [failed(0)]);
+  expect(tick(61, [{ ...failed(5), activeRun: { since: instant(START + 3000) } }]).message).toBeUndefined();
+  expect(tick(70, [failed(69)]).message?.events).toMatchObject([{ status: 'firing' }]);
+});
+
 describe('with 10,000 broken schedules', () => {
   const rows = (reason: string, length = 10_000) =>
     Array.from({ length }, (_, index) => row(reason, { name: `job-${index}` }));

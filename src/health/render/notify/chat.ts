@@ -39,6 +39,8 @@ interface ShownEntry {
   /** Its events whose names fit. */
   readonly named: Entry;
   readonly optional: readonly string[];
+  /** It has no cause. */
+  readonly isBrief: boolean;
   text: string;
 }
 
@@ -93,7 +95,7 @@ function shownEntries(
     const text = isBrief ? start : extended(start, essential, bytes);
     if (shown.length > 0 && sizeOf(text) > left) continue;
     left -= sizeOf(text);
-    shown.push({ whole, named, optional, text });
+    shown.push({ whole, named, optional, isBrief, text });
   }
   if (!isBrief) addOptionalParts(shown, left);
   return shown;
@@ -153,7 +155,9 @@ function chatBody(notification: Notification, quote: Quote, bytes: number): read
   const omitted = events.length - shown.flatMap(({ named }) => named).length;
   if (omitted > 0) lines.push(`${grouped(omitted)} more are not shown.`);
   if (untracked > 0) lines.push(`${untrackedText(untracked)}.`);
-  if (omitted + untracked > 0) lines.push(`For the full list, run ${quote('minutehand status -A')}.`);
+  const lacksCauses = !isBrief && shown.some((entry) => entry.isBrief);
+  if (omitted + untracked > 0 || lacksCauses)
+    lines.push(`For the full list, run ${quote('minutehand status -A')}.`);
   return lines;
 }
 

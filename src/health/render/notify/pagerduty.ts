@@ -3,6 +3,7 @@
 import { fnv1a32 } from '#core/object/hash.ts';
 import { keyId } from '#core/object/key.ts';
 import type { AlertEvent } from '#health/notify/event.ts';
+import { isBareExit } from '#kubernetes/pods/cause.ts';
 import { alertSubjectText, eventDocument, type Notification, summaryOf } from './notification.ts';
 
 /** PagerDuty's limits, in characters. A whole event may have 512 KB, which the shortened texts stay far below. */
@@ -34,7 +35,8 @@ export function pagerEvent(
   if (event.endedAt !== undefined) return { event_action: 'resolve', dedup_key: key };
   const document = eventDocument(event);
   const { namespace, name, health, reason, message, cause, since } = document;
-  const summary = [`${alertSubjectText(document)} in ${cluster} is ${health}`, message, cause]
+  const error = isBareExit(event.cause) ? document.logTail?.[0] : undefined;
+  const summary = [`${alertSubjectText(document)} in ${cluster} is ${health}`, message, cause, error]
     .filter(Boolean)
     .join(': ');
   return {
