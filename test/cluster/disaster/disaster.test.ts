@@ -196,12 +196,14 @@ async function define() {
     await rebuilt.complete('suspend --all -n shop');
     rebuilt.wait(2);
     await rebuilt.complete(IMPORT);
-    const { stdout, stderr } = await rebuilt.complete(`${RESTORE} --yes`, 3);
+    const { stdout, stderr } = await rebuilt.complete(`${RESTORE} --yes`, 1);
     expect(stderr).toMatch(/visits: .* is from the same data directory/);
+    // Its one table may be a drained queue, because the size has not halved.
+    expect(stderr).toMatch(/wiki: .* some tables have lost most of their rows/);
     expect(stderr).toMatch(/orders: .* is of StatefulSet orders, but the Plan names StatefulSet orders-pg/);
 
-    const [command] = /restore backup\/orders.*(?= --kubeconfig)/.exec(stdout);
-    await rebuilt.complete(`${command} --yes`);
+    for (const command of stdout.match(/restore backup\/(orders|wiki).*(?= --kubeconfig)/g))
+      await rebuilt.complete(`${command} --yes`);
     const [, time] = /visits: .*accept-size: "(.*)"/.exec(stderr);
     const [, visits] = structuredClone(UNHARMED);
     visits.metadata.annotations['minutehand.dev/accept-size'] = time;
