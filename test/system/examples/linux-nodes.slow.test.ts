@@ -39,9 +39,12 @@ function classSelectors(objects, name: string): object[] {
   const [{ strategyRef, parameters }] = named(name).strategies;
   const strategy = named(strategyRef.name);
   const settings = JSON.parse(parameters['minutehand.dev/job'] ?? '{}');
-  return TEMPLATES.map(
-    (field) => withSettings(strategy[field], strategy.defaults, settings).spec.nodeSelector,
-  );
+  return TEMPLATES.map((field) => {
+    const { nodeSelector } = withSettings(strategy[field], strategy.defaults, settings).spec;
+    // That template adds the application's own selector, for the class files.
+    const { $json: _template, ...fixed } = nodeSelector;
+    return fixed;
+  });
 }
 
 describe.skipIf(!HELM)("the operating system of the chart's pods (needs helm)", () => {
