@@ -149,9 +149,7 @@ describe('jobs that fail together', () => {
       { length: 60 },
       (_, index) => `${'abcdefghij'[index % 10]}-${'uvwxyz'[index % 6]}-${'klmnop'[Math.floor(index / 10)]}`,
     );
-    const text = slackText(
-      of(differing(...words.map((word) => ({ cause: `no database ${word}` })))),
-    );
+    const text = slackText(of(differing(...words.map((word) => ({ cause: `no database ${word}` })))));
     const named = new Set(text.match(/shop\/job-\d+/g)).size;
     const counted = Number(/(\d+) more are not shown/.exec(text)?.[1] ?? 0);
     expect([named + counted, named > 30, text.includes('no database a-u-k')]).toEqual([60, true, true]);
