@@ -212,13 +212,13 @@ test('a failure after which its schedule was suspended has not ended', () => {
     health: 'suspended',
   });
   const unrecovered = { ...rest, incidents: incidents.map((one) => ({ ...one, recoveredAt: undefined })) };
-  const text = plainBody(notification([unrecovered])).lines.join('\n');
+  const text = plainBody(notification([unrecovered])).join('\n');
   expect(text).toContain('Suspended after a failure: CronJob shop/parked (1 run)');
   expect(text).not.toContain('have ended');
 });
 
 test('a summary has what is broken now, lost slots, outages, ended failures, backups and gaps in the history', () => {
-  const { lines } = plainBody(
+  const lines = plainBody(
     notification([
       incident('noisy', june(8), { failed: 7 }, 'timeout', { isMuted: true }),
       incident('often', june(9), { failed: 2 }),
@@ -286,7 +286,7 @@ test.each([
     many(3, (name, index) => incident(name, june(9), { lost: 1 }, 'abc'[index])),
   ],
 ])('%s are no outage', (_title, schedules) => {
-  const { lines } = plainBody(notification(schedules));
+  const lines = plainBody(notification(schedules));
   expect(lines.join()).not.toMatch(/outage/i);
   expect(lines.length).toBeLessThanOrEqual(6);
 });
@@ -303,7 +303,7 @@ test.each([
 ])('400 schedules with %s leave room for restore tests and a paused Plan', (_title, make) => {
   const plans = [...'abcdefgh'].map((name) => schedule(name, { tests: { newest, failed: 0 } }));
   const paused = schedule('old', { tests: { newest, failed: 0 }, pause: 'suspended' });
-  const text = plainBody(notification([...many(400, make), ...plans, paused]), 2000).lines.join('\n');
+  const text = plainBody(notification([...many(400, make), ...plans, paused]), 2000).join('\n');
   expect(text.match(/passed its restore test/g)).toHaveLength(9);
   expect(text).toContain('Suspended: Plan shop/old');
 });
