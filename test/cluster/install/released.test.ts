@@ -62,7 +62,9 @@ testOnSite(`what install of ${NEWEST} has made upgrades with its values, and rol
     version: VERSION,
     tick: { result: 'succeeded' },
   });
-  expect(upgrade.summary).toMatchObject(rerun.summary);
+  const { programChecksum, ...settings } = rerun.summary;
+  expect(upgrade.summary).toMatchObject(settings);
+  expect(upgrade.summary.programChecksum).not.toBe(programChecksum);
   expect(lostFields(rerun, upgrade)).toEqual([]);
   expect(await site.values()).toMatchObject({
     ...values,
