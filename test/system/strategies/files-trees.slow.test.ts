@@ -49,32 +49,33 @@ describeWith(['tar', 'zstd'], 'random trees', async () => {
     await fc.assert(property, { numRuns: 3 * RANDOM_FACTOR, endOnFailure: true });
   });
 
-  test.runIf(IS_LONG)("what the Backup's or today's exclude matches stays as it is", async () => {
-    const property = fc.asyncProperty(TREES, TREES, fc.boolean(), async (tree, other, isOfToday) => {
-      const { dump, original } = await backedUp(tree, isOfToday ? {} : { EXCLUDE });
-      const claim = await claimWith(other);
-      const old = treeAt(claim);
-      const holds = (path: string) =>
-        Object.keys(old).some((one) => isExcluded(one) && one.startsWith(`${path}/`));
-      const isFileInBackup = (path: string) =>
-        original[path]?.startsWith('mode 4') === false && !isExcluded(path);
-      const { outcome, message } = await steps.restore(dump, claim, { env: isOfToday ? { EXCLUDE } : {} });
-      if (Object.keys(old).some((path) => holds(path) && isFileInBackup(path))) {
-        expect(message).toContain('now holds excluded files');
-        expect(treeAt(claim)).toEqual(old);
-        return;
-      }
-      expect(outcome, message).toBe('restored');
-      const expected = [
-        ...withoutLinks(old, (path) => isExcluded(path) || holds(path)),
-        ...withoutLinks(original, (path) => !isExcluded(path)),
-      ];
-      expect(new Map(withoutLinks(treeAt(claim), () => true) as [string, string][])).toEqual(
-        new Map(expected as [string, string][]),
-      );
+  if (IS_LONG)
+    test("what the Backup's or today's exclude matches stays as it is", async () => {
+      const property = fc.asyncProperty(TREES, TREES, fc.boolean(), async (tree, other, isOfToday) => {
+        const { dump, original } = await backedUp(tree, isOfToday ? {} : { EXCLUDE });
+        const claim = await claimWith(other);
+        const old = treeAt(claim);
+        const holds = (path: string) =>
+          Object.keys(old).some((one) => isExcluded(one) && one.startsWith(`${path}/`));
+        const isFileInBackup = (path: string) =>
+          original[path]?.startsWith('mode 4') === false && !isExcluded(path);
+        const { outcome, message } = await steps.restore(dump, claim, { env: isOfToday ? { EXCLUDE } : {} });
+        if (Object.keys(old).some((path) => holds(path) && isFileInBackup(path))) {
+          expect(message).toContain('now holds excluded files');
+          expect(treeAt(claim)).toEqual(old);
+          return;
+        }
+        expect(outcome, message).toBe('restored');
+        const expected = [
+          ...withoutLinks(old, (path) => isExcluded(path) || holds(path)),
+          ...withoutLinks(original, (path) => !isExcluded(path)),
+        ];
+        expect(new Map(withoutLinks(treeAt(claim), () => true) as [string, string][])).toEqual(
+          new Map(expected as [string, string][]),
+        );
+      });
+      await fc.assert(property, { numRuns: 3 * RANDOM_FACTOR, endOnFailure: true });
     });
-    await fc.assert(property, { numRuns: 3 * RANDOM_FACTOR, endOnFailure: true });
-  });
 
   const file = (seed: number) => ({ kind: 'file', mode: 0o444, size: 9, seed }) as const;
   const folder = (mode: number, ...entries: Tree) => ({ kind: 'directory', mode, entries }) as const;

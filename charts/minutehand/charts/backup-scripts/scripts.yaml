@@ -170,7 +170,7 @@ command/run.sh: |
       find_login
       export DB_HOST DB_PORT DB_USER DB_PASSWORD DB_NAME USUAL_DB_NAME
     fi
-    export DB_CA_FILE="${DB_CA_FILE-$(ca_file)}"
+    export DB_CA_FILE="${DB_CA_FILE-$(ca_file "${DB_HOST:-}")}"
   }
 
   export_data_path() {
@@ -8506,7 +8506,7 @@ redis/tls.sh: |
 
   choose_tls() {
     local required='The Secret has ca.crt, so the server needs TLS with a certificate from that CA.'
-    ca=${DB_CA_FILE-$(ca_file)}
+    ca=${DB_CA_FILE-$(ca_file "${DB_HOST:-}")}
     if answers; then
       [ -z "$ca" ] || fail "The server $REDIS_HOST answers without TLS. $required Correct the port or the Secret."
       return 0

@@ -41,7 +41,7 @@ export_connection() {
     export DB_HOST DB_PORT DB_USER DB_PASSWORD DB_NAME USUAL_DB_NAME
   fi
   # A Secret can set this to an empty value, which turns the verification off.
-  export DB_CA_FILE="${DB_CA_FILE-$(ca_file)}"
+  export DB_CA_FILE="${DB_CA_FILE-$(ca_file "${DB_HOST:-}")}"
 }
 
 export_data_path() {

@@ -35,7 +35,7 @@ set_tls_options() {
 
 choose_tls() {
   local required='The Secret has ca.crt, so the server needs TLS with a certificate from that CA.'
-  ca=${DB_CA_FILE-$(ca_file)}
+  ca=${DB_CA_FILE-$(ca_file "${DB_HOST:-}")}
   # A server without TLS would wait for the rest of a handshake, so the plain attempt comes first.
   if answers; then
     [ -z "$ca" ] || fail "The server $REDIS_HOST answers without TLS. $required Correct the port or the Secret."
