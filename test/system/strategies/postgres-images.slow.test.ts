@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { APP, backUp, failed, startWithRoles, succeeded, useServer } from './postgres-backup.ts';
 import { ADMINISTERED, LOOKALIKES, MIGRATION, RICH, SMALL, WRITES } from './postgres-cases.ts';
@@ -31,6 +31,8 @@ describe.skipIf(!findPostgres(17) || !hasImages)(
 
     test('without an entry in /etc/passwd, a restore test uses nss_wrapper or names the cause', async () => {
       const { directory } = await backUp(server, SMALL);
+      // Only the dump's user can read it. In a pod, all containers have the same user.
+      await rm(`${directory}/passwords`);
       succeeded(await server.script('verify', {}, directory, 'alpine without the mount'));
       const result = await server.script('verify', {}, directory, 'cloudnativepg without the mount');
       expect(failed(result)).toMatch(/User 999 is not in \/etc\/passwd/);
