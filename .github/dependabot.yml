@@ -9,9 +9,7 @@ updates:
       npm:
         update-types: [minor, patch]
     ignore:
-      # These follow the major version of Node in the Dockerfile and in the chart.
-      - dependency-name: node
-        update-types: [version-update:semver-major]
+      # This follows the major version of Node in the Dockerfile and in the chart.
       - dependency-name: "@types/node"
         update-types: [version-update:semver-major]
   - package-ecosystem: github-actions

@@ -36,9 +36,13 @@ export interface ProgramArchive {
   readonly parts: readonly string[];
 }
 
+function joinParts(parts: readonly string[]): Buffer {
+  return Buffer.concat(parts.map((part) => Buffer.from(part, 'base64')));
+}
+
 /** @param parts in base64 */
 export function checksumOf(parts: readonly string[]): string {
-  return hash('sha256', Buffer.concat(parts.map((part) => Buffer.from(part, 'base64'))));
+  return hash('sha256', joinParts(parts));
 }
 
 function concatenateProgram(directory: string): Buffer {
@@ -54,24 +58,34 @@ function compress(archive: Buffer): Buffer {
   return zstdCompressSync(archive, { params: { [constants.ZSTD_c_compressionLevel]: ZSTD_LEVEL } });
 }
 
-/** The build calls this under its pinned Node, because each version of zstd compresses to other bytes. */
+/** The build calls this, so that no installation has to wait for the compression. */
 export function writeBuiltArchive(directory: string): void {
   writeFileSync(join(directory, BUILT_ARCHIVE), compress(concatenateProgram(directory)));
 }
 
-/** Undefined if the build's archive is missing or damaged, or if a file was patched after the build. */
-function readBuiltArchive(directory: string, content: Buffer): Buffer | undefined {
+/** Undefined if the archive is missing or damaged, or has other code, such as after a patch of the built files. */
+function archiveWith(content: Buffer, read: () => Buffer): Buffer | undefined {
   try {
-    const packed = readFileSync(join(directory, BUILT_ARCHIVE));
+    const packed = read();
     return zstdDecompressSync(packed).equals(content) ? packed : undefined;
   } catch {
     return undefined;
   }
 }
 
-export function packProgram(directory: string = BUILD_DIRECTORY): ProgramArchive {
+/**
+ * @param earlier the parts of an earlier archive. They are kept if they have the same code, because each version of zstd
+ * compresses to other bytes.
+ */
+export function packProgram(
+  directory: string = BUILD_DIRECTORY,
+  earlier: readonly string[] = [],
+): ProgramArchive {
   const content = concatenateProgram(directory);
-  const packed = readBuiltArchive(directory, content) ?? compress(content);
+  const packed =
+    archiveWith(content, () => joinParts(earlier)) ??
+    archiveWith(content, () => readFileSync(join(directory, BUILT_ARCHIVE))) ??
+    compress(content);
   const parts: string[] = [];
   for (let start = 0; start < packed.length; start += PART_BYTES)
     parts.push(packed.toString('base64', start, start + PART_BYTES));

@@ -11,8 +11,7 @@ export function buildBundle(directory: string): string {
   const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
   if (!scripts.build.includes(TARGET)) throw new Error(`the build does not make ${TARGET}`);
   const command = scripts.build.replace(TARGET, bundle);
-  const path = `${join(ROOT, 'node_modules/.bin')}:${process.env['PATH']}`;
-  const built = spawnSync('/bin/sh', ['-c', command], { cwd: ROOT, env: { ...process.env, PATH: path } });
+  const built = spawnSync('/bin/sh', ['-c', command], { cwd: ROOT });
   const said = String(built.stderr);
   if (built.status !== 0 || said !== '') throw new Error(`the build ended with ${built.status}:\n${said}`);
   return bundle;

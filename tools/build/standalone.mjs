@@ -15,6 +15,7 @@ import { promisify } from 'node:util';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const SOURCES = ['package.json', 'package-lock.json', 'tsconfig.json', 'src', 'charts', 'tools/build'];
+const NODE_VERSION = '26.15.1';
 const PLATFORM = `${process.platform}-${process.arch}`;
 /** bundle.ts leaves out the dependencies of this package. */
 const WITHOUT_DEPENDENCIES = '@kubernetes/client-node';
@@ -76,18 +77,19 @@ async function installSources(files, directory) {
     ...lockedPackages(lock.packages, Object.keys(devDependencies)),
   };
   for (const [path, text] of files) write(join(directory, path), text);
-  write(join(directory, 'package.json'), JSON.stringify({ ...manifest, devDependencies }));
+  // npm runs on the pipeline's Node, which may be older than the one that builds.
+  write(join(directory, 'package.json'), JSON.stringify({ ...manifest, devEngines: {}, devDependencies }));
   write(join(directory, 'package-lock.json'), JSON.stringify({ ...lock, packages }));
   await npm(directory, 'ci', '--include=dev', '--include=optional');
 }
 
-/** Takes only the program from the package that the dependency `node` installs, and returns its path. */
-async function installNode(version, cwd) {
+/** Takes only the program from npm's package of Node for this platform, and returns its path. */
+async function installNode(cwd) {
   const name = PLATFORM.replace('win32', 'win').replace('darwin-arm64', 'bin-$&');
   const program = `package/bin/node${process.platform === 'win32' ? '.exe' : ''}`;
   write(join(cwd, 'package.json'), '{}');
-  await npm(cwd, 'pack', `node-${name}@${version}`, '--loglevel=error');
-  await run('tar', ['-xzf', `node-${name}-${version}.tgz`, program], { cwd });
+  await npm(cwd, 'pack', `node-${name}@${NODE_VERSION}`, '--loglevel=error');
+  await run('tar', ['-xzf', `node-${name}-${NODE_VERSION}.tgz`, program], { cwd });
   return join(cwd, program);
 }
 
@@ -99,8 +101,7 @@ async function build(files, key, target) {
   const work = fs.mkdtempSync(`${target}.`);
   process.on('exit', () => fs.rmSync(work, { recursive: true, force: true }));
   const [cwd, built] = [join(work, 'sources'), join(work, 'built')];
-  const version = JSON.parse(files.get('package.json')).devDependencies.node;
-  const [node] = await Promise.all([installNode(version, join(work, 'node')), installSources(files, cwd)]);
+  const [node] = await Promise.all([installNode(join(work, 'node')), installSources(files, cwd)]);
   await run(node, ['tools/build/bundle.ts', `--outfile=${built}/minutehand.mjs`], { cwd });
   fs.renameSync(node, join(built, basename(node)));
   write(join(built, 'bin/minutehand'), LAUNCHER, 0o755);

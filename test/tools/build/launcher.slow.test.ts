@@ -1,28 +1,26 @@
-import { chmod, cp, readFile, symlink } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
+import { cp, readFile, symlink } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { sharedBundle } from '#test/support/build-bundle.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-/** A clone with a space in its path, on a system whose own Node cannot run the program. */
+/** A clone with a space in its path. */
 async function freshClone() {
-  const home = await temporaryFolder({ 'system/node': '#!/bin/sh\nexit 99\n' });
-  await chmod(join(home, 'system/node'), 0o755);
+  const home = await temporaryFolder();
   const clone = join(home, 'my clone');
   await cp('bin', join(clone, 'bin'), { recursive: true });
   const [line] = /^export PATH=.*/m.exec(await readFile('README.md', 'utf8'));
-  const env = { HOME: home, PATH: `${home}/system:/usr/bin:/bin` };
+  const env = { HOME: home, PATH: `${dirname(process.execPath)}:/usr/bin:/bin` };
   const runAtHome = (command: string) =>
     execa('sh', ['-c', `${line}\ncd\n${command}`], { cwd: clone, env, extendEnv: false, reject: false });
   return { clone, runAtHome };
 }
 
 test.each(['minutehand', 'ln -s "$(command -v minutehand)" link && ./link'])(
-  "after the README's line, %s runs outside the clone and without the system's Node",
+  "after the README's line, %s runs outside the clone",
   async (command) => {
     const { clone, runAtHome } = await freshClone();
-    await symlink(resolve('node_modules'), join(clone, 'node_modules'));
     await symlink(dirname(sharedBundle()), join(clone, 'dist'));
     const { exitCode, stdout } = await runAtHome(`${command} version`);
     expect([exitCode, stdout]).toEqual([0, expect.stringMatching(/^minutehand \d/)]);

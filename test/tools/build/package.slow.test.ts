@@ -102,7 +102,6 @@ describe('the npm package', () => {
       expect.arrayContaining([
         'dist/minutehand.mjs',
         'dist/program.cjs',
-        // Without it, an export's bytes would depend on the user's Node.
         'dist/program.zst',
         // Without it, the chart's scripts would make the release too large for Helm's Secret.
         'dist/chart/.helmignore',

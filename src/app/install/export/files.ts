@@ -7,8 +7,8 @@ import { RELEASE } from '#app/install/helm.ts';
 import { programParts } from '#app/install/stored-program.ts';
 import { JOB_BACKUP_STRATEGY } from '#backups/api/resources.ts';
 import { compareText } from '#core/object/key.ts';
-import type { KubeObject } from '#core/object/object.ts';
-import { textAt } from '#core/object/value-at.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { objectAt, textAt } from '#core/object/value-at.ts';
 import { checksumLine, EXPORT_HEADER, MAIN_FILE } from '#source/files/export-header.ts';
 import { parseFile } from '#source/parse.ts';
 import type { ProgramArchive } from '#source/program-archive.ts';
@@ -86,6 +86,14 @@ function keptText(writer: YamlWriter, documents: string): string {
 function crdKindsIn(files: ReadonlyMap<string, string>): readonly string[] {
   const { objects } = parseFile(KEPT_FILE, files.get(KEPT_FILE) ?? '');
   return objects.flatMap(({ object }) => textAt(object.spec, 'names', 'kind') ?? []);
+}
+
+/** The parts of the program in an earlier export. */
+export function programPartsIn(files: ReadonlyMap<string, string>): readonly string[] {
+  const { objects } = parseFile(PROGRAM_FILE, files.get(PROGRAM_FILE) ?? '');
+  return objects.flatMap(({ object }) =>
+    Object.values(objectAt(object as JsonObject, 'binaryData')).map(String),
+  );
 }
 
 /** The kinds whose CRDs only the earlier files have. */

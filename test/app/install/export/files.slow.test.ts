@@ -137,6 +137,15 @@ describe.skipIf(!HELM)('install --export (needs helm)', { timeout: 120_000 }, ()
     expect(parts.join('') === packed.toString('base64')).toBe(true);
   });
 
+  test('a build of the same code by another version of zstd leaves an export as it is', async () => {
+    const directory = await copyOfBuild();
+    const archive = join(directory, 'program.zst');
+    writeFileSync(archive, zstdCompressSync(zstdDecompressSync(readFileSync(archive))));
+    const before = await firstExport();
+    const { tree } = await runExport(before, '', { bundle: join(directory, 'minutehand.mjs') });
+    expect(Object.keys(tree).filter((file) => tree[file] !== before[file])).toEqual([]);
+  });
+
   test('another build of the same version is marked in the summary', async () => {
     const directory = await copyOfBuild();
     appendFileSync(join(directory, 'program.cjs'), '// patched\n');

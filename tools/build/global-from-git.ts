@@ -1,5 +1,4 @@
 // For `npm install -g GIT_URL`, npm prepares the clone in global mode, and so installs none of its dependencies.
-// This file is JavaScript, because it runs before the clone has its own Node.
 
 import { execSync } from 'node:child_process';
 import process from 'node:process';
@@ -10,7 +9,6 @@ const { npm_config_global, npm_config_location, npm_config_install_links, _PACOT
 if (_PACOTE_NO_PREPARE_ && (npm_config_global === 'true' || npm_config_location === 'global')) {
   if (npm_config_install_links === 'true') {
     execSync('npm ci --prefix . --include=dev --ignore-scripts --no-audit', { env, stdio: 'inherit' });
-    execSync('npm rebuild --prefix . node', { env, stdio: 'inherit' });
   } else {
     // npm would report success, and leave a link to its deleted clone.
     process.stderr.write(
