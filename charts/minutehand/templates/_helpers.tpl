@@ -220,3 +220,8 @@ rules: {{- toYaml .rules | nindent 2 }}
 {{ include "minutehand.bindings" . }}
 {{- end }}
 {{- end }}
+
+{{/* Takes root and a name. These files are in a subchart, because Helm leaves its files out of the release's record. */}}
+{{- define "minutehand.largeFile" -}}
+{{- (index (first .).Subcharts "backup-scripts").Files.Get (last .) }}
+{{- end }}

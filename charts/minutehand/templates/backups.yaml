@@ -1,7 +1,7 @@
 {{- $classes := dict }}
 {{- $strategies := dict }}
 {{- with $destination := include "minutehand.destination" . }}
-{{- $source := $.Files.Get "files/backups.yaml" | fromYaml }}
+{{- $source := include "minutehand.largeFile" (list $ "backups.yaml") | fromYaml }}
 {{- $backups := deepCopy $.Values.backups }}
 
 {{- $placeholder := "[{](version|newerVersion)[}]" }}
@@ -45,7 +45,7 @@
 {{- end }}
 {{- end }}
 
-{{- $allScripts := (index $.Subcharts "backup-scripts").Files.Get "scripts.yaml" | fromYaml }}
+{{- $allScripts := include "minutehand.largeFile" (list $ "scripts.yaml") | fromYaml }}
 {{- $storageImage := include "minutehand.image" (dict "root" $ "image" (required "backups.storageImage is empty; in place of --reuse-values, use --reset-then-reuse-values" $backups.storageImage)) }}
 {{- $officialImages := include "minutehand.image" (dict "root" $ "image" "docker.io/library/") }}
 {{- /* Older Backups need their strategy also after a change of the classes or the destination. */}}

@@ -7,7 +7,7 @@
 {{- /* Helm would leave the classes of those charts unchanged, and could delete a CRD with all its Backups. */}}
 {{- if regexMatch "^0\\.[1-4]\\." $oldVersion }}{{ fail (printf "the release has version %s; upgrade it to 0.10.0 first, which keeps all Backups" $oldVersion) }}{{ end }}
 
-{{- range .Files.Get "files/crds.yaml" | fromYamlArray }}
+{{- range include "minutehand.largeFile" (list . "crds.yaml") | fromYamlArray }}
 {{- $name := .crd.metadata.name }}
 {{- $isListed := and $.Values.crds.install (has .crd.spec.group $.Values.crds.groups) }}
 {{- $isNeeded := or $isListed (and $backups .forBackups) }}

@@ -3,7 +3,7 @@
 {{- $backups := include "minutehand.destination" . }}
 {{- $rules := list }}
 {{- if or $backups .Values.crds.install }}
-{{- range .Files.Get "files/crds.yaml" | fromYamlArray }}
+{{- range include "minutehand.largeFile" (list . "crds.yaml") | fromYamlArray }}
 {{- $isListed := and $.Values.crds.install (has .crd.spec.group $.Values.crds.groups) }}
 {{- if and (or $isListed (and $backups .forBackups)) (not ($.Capabilities.APIVersions.Has .operatorApi)) }}
 {{- $rule := dict "apiGroups" (list .crd.spec.group) "resources" (list .crd.spec.names.plural) "verbs" (list "get" "list" "watch") }}

@@ -9,7 +9,7 @@ import { type Site, testOnSite } from './site.ts';
 
 const LIMIT = 2 ** 20;
 /** The rest is for users' own classes, namespaces and other values. */
-const BUDGET = 0.9 * LIMIT;
+const BUDGET = 0.8 * LIMIT;
 const NAMESPACES = Array.from({ length: 20 }, (_, index) => `team-${index}`);
 
 /** Everything that makes Helm's record larger, apart from the PrometheusRule, whose CRD is missing here. */
@@ -50,7 +50,7 @@ function expectWithin(limit: number, step: string, proxy: RecordingProxy): void 
 }
 
 testOnSite(
-  'with backups and all other options, install, upgrade and rollback send no request above 90% of 1 MiB',
+  'with backups and all other options, install, upgrade and rollback send no request above 80% of 1 MiB',
   async (site) => {
     const proxy = await startRecordingProxy(site.server);
     const throughProxy = `--kubeconfig ${proxy.kubeconfig}`;

@@ -14,7 +14,7 @@ export const CLASS_TYPES: Readonly<Record<string, object>> = {
   ),
 };
 
-/** Helm's record of a release has no files of subcharts. That keeps it a quarter smaller, and well below 1 MiB. */
+/** Holds the scripts and the other large files, because Helm's record of a release has no files of subcharts. */
 export const SCRIPTS_CHART = { name: 'backup-scripts', version: '1.0.0' } as const;
 
 /** The default of the value `backups.classes`. */

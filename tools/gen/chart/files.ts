@@ -10,6 +10,7 @@ import { chartReadme } from './readme.ts';
 import { valuesSchema } from './values-schema.ts';
 
 const read = (path: string): string => readFileSync(path, 'utf8');
+const LARGE_FILES = `charts/${SCRIPTS_CHART.name}`;
 const TICK_ACCOUNT = /request\.userInfo\.username\.matches\('[^']*reconcile[^']*'\)/g;
 
 function file(name: string, source: string, make: (source: string) => string = read): Generated {
@@ -38,18 +39,16 @@ export const CHART: readonly Generated[] = [
   file('files/rbac.yaml', 'policies/rbac', () => stringify(chartRbac())),
   file('files/admission-account.yaml', 'policies/admission', () => admissionPolicies(true)),
   file('files/admission-objects.yaml', 'policies/admission', () => admissionPolicies(false)),
-  file('files/crds.yaml', 'policies/crd', chartCrds),
+  file(`${LARGE_FILES}/crds.yaml`, 'policies/crd', chartCrds),
   ...SUBCHARTS.flatMap((subchart) => [
     file(`charts/${subchart.name}/Chart.yaml`, 'tools/gen/chart/crds.ts', () => subchartFile(subchart)),
     file(`charts/${subchart.name}/crds/crd.yaml`, 'policies/crd', () => subchartCrd(subchart)),
   ]),
-  file('files/backups.yaml', 'tools/gen/strategies.ts', () => compactYaml(chartBackups())),
-  file(`charts/${SCRIPTS_CHART.name}/Chart.yaml`, 'tools/gen/chart/backups.ts', () =>
-    stringify({ apiVersion: 'v2', ...SCRIPTS_CHART, description: "The strategies' scripts" }),
+  file(`${LARGE_FILES}/backups.yaml`, 'tools/gen/strategies.ts', () => compactYaml(chartBackups())),
+  file(`${LARGE_FILES}/Chart.yaml`, 'tools/gen/chart/backups.ts', () =>
+    stringify({ apiVersion: 'v2', ...SCRIPTS_CHART, description: 'The large files of the parent chart' }),
   ),
-  file(`charts/${SCRIPTS_CHART.name}/scripts.yaml`, 'charts/minutehand/scripts', () =>
-    compactYaml(allScripts()),
-  ),
+  file(`${LARGE_FILES}/scripts.yaml`, 'charts/minutehand/scripts', () => compactYaml(allScripts())),
   file('files/cron-job.yaml', 'examples/cluster/base/cron-job.yaml'),
   file('files/lease-role.yaml', 'examples/cluster/lease/role.yaml'),
   file('files/rules.yaml', 'examples/monitoring/rules.yaml'),

@@ -2,4 +2,4 @@
 apiVersion: v2
 name: backup-scripts
 version: 1.0.0
-description: The strategies' scripts
+description: The large files of the parent chart

@@ -27,27 +27,27 @@ command/report.sh: |
   failure_writer=publish_failure
 
   last_errors() {
-    sed -E '/^(warning:|note:|\++) /d; /^[[:space:]]*$/d' errors |
-      tail -n 3 | tr '\n' ' ' | tail -c 550 | sed 's/[. ]*$//'
+  sed -E '/^(warning:|note:|\++) /d; /^[[:space:]]*$/d' errors |
+  tail -n 3 | tr '\n' ' ' | tail -c 550 | sed 's/[. ]*$//'
   }
 
   print_remarks() { sed -nE '/^(warning|note): /p' errors | cut -c -500 | head -n 7; }
 
   report_failure() {
-    local step="$1" script="$2" status="$3" cause
-    cause=$(last_errors)
-    if [ -n "$script" ] && [ -n "$cause" ]; then fail "$cause."; fi
-    fail "The $step command exited with $status${cause:+: $cause}."
+  local step="$1" script="$2" status="$3" cause
+  cause=$(last_errors)
+  if [ -n "$script" ] && [ -n "$cause" ]; then fail "$cause."; fi
+  fail "The $step command exited with $status${cause:+: $cause}."
   }
 
   report_success() {
-    local step="$1" script="$2" began="$3"
-    if [ "$step" = test ]; then
-      printf '{"restoreSeconds":%d}\n' $(($(date +%s) - began))
-    elif [ "$step" = dump ] && [ -z "$script" ] && [ "${ATOMIC:-}" != true ]; then
-      echo 'note: A restore is not atomic: if it fails, the target can be partly restored.'
-    fi
-    print_remarks
+  local step="$1" script="$2" began="$3"
+  if [ "$step" = test ]; then
+  printf '{"restoreSeconds":%d}\n' $(($(date +%s) - began))
+  elif [ "$step" = dump ] && [ -z "$script" ] && [ "${ATOMIC:-}" != true ]; then
+  echo 'note: A restore is not atomic: if it fails, the target can be partly restored.'
+  fi
+  print_remarks
   }
 command/restore.sh: |
   #!/bin/sh
@@ -62,76 +62,76 @@ command/restore.sh: |
   failure_writer=set_cause
 
   resolve_file() {
-    local other="$DATA_DIRECTORY/${CONFLICT_PATH:-}"
-    report_destination "${PLAN_PATH:-the files} on claim $DATA_CLAIM"
-    [ -n "${CONFLICT:-}" ] || return 0
-    if [ -e "$other" ]; then
-      case $(ls -A "$other" 2>&1) in '' | lost+found) ;; *) fail "$CONFLICT" ;; esac
-    fi
-    remark warning "The Backup was taken of another path or claim, and was restored to ${PLAN_PATH:-.} on $DATA_CLAIM."
+  local other="$DATA_DIRECTORY/${CONFLICT_PATH:-}"
+  report_destination "${PLAN_PATH:-the files} on claim $DATA_CLAIM"
+  [ -n "${CONFLICT:-}" ] || return 0
+  if [ -e "$other" ]; then
+  case $(ls -A "$other" 2>&1) in '' | lost+found) ;; *) fail "$CONFLICT" ;; esac
+  fi
+  remark warning "The Backup was taken of another path or claim, and was restored to ${PLAN_PATH:-.} on $DATA_CLAIM."
   }
 
   begin_own_command() {
-    if [ -z "${DATA_DIRECTORY:-}" ] && [ -n "${DB_HOST:-}" ]; then report_destination "$DB_HOST${DB_PORT:+:$DB_PORT}"; fi
-    COMMAND="trap 'exit 143' TERM; $COMMAND"
-    if [ "${ATOMIC:-}" = true ]; then
-      stage partly-changed "The target has either its old data or the Backup's. Run the restore again."
-    else
-      stage partly-changed 'The restore is not atomic, so the target may be partly restored. Run it again.'
-    fi
+  if [ -z "${DATA_DIRECTORY:-}" ] && [ -n "${DB_HOST:-}" ]; then report_destination "$DB_HOST${DB_PORT:+:$DB_PORT}"; fi
+  COMMAND="trap 'exit 143' TERM; $COMMAND"
+  if [ "${ATOMIC:-}" = true ]; then
+  stage partly-changed "The target has either its old data or the Backup's. Run the restore again."
+  else
+  stage partly-changed 'The restore is not atomic, so the target may be partly restored. Run it again.'
+  fi
   }
 
   end_own_command() {
-    local status="$1" cause
-    cause=$(last_errors)
-    case $status in
-      0 | 137 | 143) ;;
-      99)
-        set_cause "${cause:-The restore command has rejected the Backup}."
-        stage unchanged
-        ;;
-      98)
-        set_cause 'The restore command has failed.'
-        stage partly-changed "${cause:+$cause.}"
-        ;;
-      *) if [ "${ATOMIC:-}" = true ]; then stage unchanged; fi ;;
-    esac
+  local status="$1" cause
+  cause=$(last_errors)
+  case $status in
+  0 | 137 | 143) ;;
+  99)
+  set_cause "${cause:-The restore command has rejected the Backup}."
+  stage unchanged
+  ;;
+  98)
+  set_cause 'The restore command has failed.'
+  stage partly-changed "${cause:+$cause.}"
+  ;;
+  *) if [ "${ATOMIC:-}" = true ]; then stage unchanged; fi ;;
+  esac
   }
 
   await_command() {
-    local script="$1"
-    trap : TERM
-    : >errors
-    (
-      if was_cancelled; then exit 99; fi
-      exec_command "$script" <dump
-    )
+  local script="$1"
+  trap : TERM
+  : >errors
+  (
+  if was_cancelled; then exit 99; fi
+  exec_command "$script" <dump
+  )
   }
 
   restore_with_command() {
-    local script="$1" status=0 kind text
-    prepare_command restore "$script"
-    read_capacity
-    if [ -n "${DATA_DIRECTORY:-}" ]; then
-      resolve_file
-    elif [ -n "${DB_HOST:-}" ]; then
-      require_target_server "$DB_HOST" "${DB_PORT:-}"
-    fi
-    if [ -z "$script" ]; then begin_own_command; fi
-    await_command "$script" || status=$?
-    cat errors >&2
-    if [ -z "$script" ]; then
-      if [ "$status" = 0 ] && was_cancelled; then status=143; fi
-      end_own_command "$status"
-    fi
-    case $status in
-      0) print_remarks | while read -r kind text; do remark "${kind%:}" "$text"; done ;;
-      137 | 143) exit "$status" ;;
-      *)
-        has_cause || report_failure restore "$script" "$status"
-        exit 1
-        ;;
-    esac
+  local script="$1" status=0 kind text
+  prepare_command restore "$script"
+  read_capacity
+  if [ -n "${DATA_DIRECTORY:-}" ]; then
+  resolve_file
+  elif [ -n "${DB_HOST:-}" ]; then
+  require_target_server "$DB_HOST" "${DB_PORT:-}"
+  fi
+  if [ -z "$script" ]; then begin_own_command; fi
+  await_command "$script" || status=$?
+  cat errors >&2
+  if [ -z "$script" ]; then
+  if [ "$status" = 0 ] && was_cancelled; then status=143; fi
+  end_own_command "$status"
+  fi
+  case $status in
+  0) print_remarks | while read -r kind text; do remark "${kind%:}" "$text"; done ;;
+  137 | 143) exit "$status" ;;
+  *)
+  has_cause || report_failure restore "$script" "$status"
+  exit 1
+  ;;
+  esac
   }
 
   run_restore restore_with_command "${1:-}"
@@ -139,77 +139,77 @@ command/run.sh: |
   . "${0%/*}/../shared/accounts.sh"
 
   check_command() {
-    local step="$1" script="$2"
-    [ -n "$script${COMMAND:-}" ] || fail "The BackupClass has no parameter $step. Set it to a shell command."
-    if [ -n "${DATABASE:-}" ] && ! selects_database "$script"; then
-      fail 'The restore command of this Backup cannot select a database.' \
-        'Remove the parameter database to restore everything.'
-    fi
+  local step="$1" script="$2"
+  [ -n "$script${COMMAND:-}" ] || fail "The BackupClass has no parameter $step. Set it to a shell command."
+  if [ -n "${DATABASE:-}" ] && ! selects_database "$script"; then
+  fail 'The restore command of this Backup cannot select a database.' \
+  'Remove the parameter database to restore everything.'
+  fi
   }
 
   selects_database() {
-    local script="$1"
-    case ${script:+shipped}:${FORMAT:-} in shipped:mariadb | shipped:mysql | shipped:mongodb) return 0 ;; esac
-    printf %s "${COMMAND:-}" | grep -qE '[$][{]?DATABASE([^A-Za-z0-9_]|$)'
+  local script="$1"
+  case ${script:+shipped}:${FORMAT:-} in shipped:mariadb | shipped:mysql | shipped:mongodb) return 0 ;; esac
+  printf %s "${COMMAND:-}" | grep -qE '[$][{]?DATABASE([^A-Za-z0-9_]|$)'
   }
 
   choose_shell() {
-    local step="$1"
-    shell=$(command -v bash || echo sh)
-    shell_options='-eo pipefail'
-    if "$shell" -c 'set -o pipefail' 2>/dev/null; then return 0; fi
-    shell_options=-e
-    if printf %s "${COMMAND:-}" | sed 's/||//g' | grep -q '|'; then
-      fail 'The shell of this image cannot detect a failure inside a pipeline.' \
-        "Use an image with bash, or temporary files in the command $step."
-    fi
+  local step="$1"
+  shell=$(command -v bash || echo sh)
+  shell_options='-eo pipefail'
+  if "$shell" -c 'set -o pipefail' 2>/dev/null; then return 0; fi
+  shell_options=-e
+  if printf %s "${COMMAND:-}" | sed 's/||//g' | grep -q '|'; then
+  fail 'The shell of this image cannot detect a failure inside a pipeline.' \
+  "Use an image with bash, or temporary files in the command $step."
+  fi
   }
 
   export_connection() {
-    if ! has_own_secret; then
-      find_login
-      export DB_HOST DB_PORT DB_USER DB_PASSWORD DB_NAME USUAL_DB_NAME
-    fi
-    export DB_CA_FILE="${DB_CA_FILE-$(ca_file "${DB_HOST:-}")}"
+  if ! has_own_secret; then
+  find_login
+  export DB_HOST DB_PORT DB_USER DB_PASSWORD DB_NAME USUAL_DB_NAME
+  fi
+  export DB_CA_FILE="${DB_CA_FILE-$(ca_file "${DB_HOST:-}")}"
   }
 
   export_data_path() {
-    [ -n "${DATA_DIRECTORY:-}" ] || return 0
-    case /${PLAN_PATH:-}/ in */../*) fail "$ANNOTATION.path must not contain '..'." ;; esac
-    export DATA_PATH="$DATA_DIRECTORY/${PLAN_PATH:-}"
+  [ -n "${DATA_DIRECTORY:-}" ] || return 0
+  case /${PLAN_PATH:-}/ in */../*) fail "$ANNOTATION.path must not contain '..'." ;; esac
+  export DATA_PATH="$DATA_DIRECTORY/${PLAN_PATH:-}"
   }
 
   probe_port() { # HOST PORT
-    if [ "$shell" = sh ]; then
-      LC_ALL=C timeout 5 nc -vz "$1" "$2"
-    else
-      LC_ALL=C timeout 5 "$shell" -c ': <"/dev/tcp/$0/$1"' "$1" "$2"
-    fi
+  if [ "$shell" = sh ]; then
+  LC_ALL=C timeout 5 nc -vz "$1" "$2"
+  else
+  LC_ALL=C timeout 5 "$shell" -c ': <"/dev/tcp/$0/$1"' "$1" "$2"
+  fi
   }
 
   await_own_server() {
-    local port="${DB_PORT:-${SERVICE_PORT:-}}"
-    if [ -n "${DATA_DIRECTORY:-}" ] || [ -z "${DB_HOST:-}" ] || [ -z "$port" ]; then return 0; fi
-    await_server probe_port "$DB_HOST" "$port"
+  local port="${DB_PORT:-${SERVICE_PORT:-}}"
+  if [ -n "${DATA_DIRECTORY:-}" ] || [ -z "${DB_HOST:-}" ] || [ -z "$port" ]; then return 0; fi
+  await_server probe_port "$DB_HOST" "$port"
   }
 
   prepare_command() {
-    local step="$1" script="$2"
-    check_command "$step" "$script"
-    choose_shell "$step"
-    export_connection
-    export_data_path
-    if [ -z "$script" ] && [ "$step" != test ]; then await_own_server; fi
-    mkdir -p scratch
+  local step="$1" script="$2"
+  check_command "$step" "$script"
+  choose_shell "$step"
+  export_connection
+  export_data_path
+  if [ -z "$script" ] && [ "$step" != test ]; then await_own_server; fi
+  mkdir -p scratch
   }
 
   run_command() (exec_command "$1")
 
   exec_command() {
-    local script="$1"
-    export DUMP="$PWD/dump"
-    if [ -z "$script" ]; then set -- -c "$COMMAND"; fi
-    cd scratch && HOME=$PWD exec "$shell" $shell_options "$@" 2>../errors
+  local script="$1"
+  export DUMP="$PWD/dump"
+  if [ -z "$script" ]; then set -- -c "$COMMAND"; fi
+  cd scratch && HOME=$PWD exec "$shell" $shell_options "$@" 2>../errors
   }
 command/test.sh: |
   #!/bin/sh
@@ -237,10 +237,10 @@ files/common.sh: |
   . "${0%/*}/../shared/fail.sh"
 
   command -v node >/dev/null ||
-    fail 'The image of the class files has no node. Use docker.io/library/node:26-trixie-slim.'
+  fail 'The image of the class files has no node. Use docker.io/library/node:26-trixie-slim.'
 
   run_node() { # PROGRAM [ARGUMENT...]
-    NODE_COMPILE_CACHE=$PWD/compiled LC_ALL=C node --no-warnings --max-old-space-size-percentage=70 "$@"
+  NODE_COMPILE_CACHE=$PWD/compiled LC_ALL=C node --no-warnings --max-old-space-size-percentage=70 "$@"
   }
 files/dump.sh: |
   . "${0%/*}/../shared/contents.sh"
@@ -275,41 +275,41 @@ files/restore.sh: |
   stage_without_swap() { if [ -e must-erase ]; then stage partly-changed "$ERASED"; else stage unchanged; fi; }
 
   put_back() {
-    if [ -e "$WORK/swapped" ]; then
-      stage restored
-    elif step undo; then
-      stage_without_swap
-    fi
+  if [ -e "$WORK/swapped" ]; then
+  stage restored
+  elif step undo; then
+  stage_without_swap
+  fi
   }
 
   clean_up() { step clean; }
 
   check_destination() {
-    case ${ERASE_FIRST:-false} in
-      true | false) ;;
-      *) fail "The parameter eraseFirst is \"$ERASE_FIRST\". Set it to true or false." ;;
-    esac
-    if [ -e "$WORK/journal" ]; then
-      stage partly-changed "$MIXED"
-      step undo
-      stage unchanged
-    fi
-    at_end clean_up
-    step check
+  case ${ERASE_FIRST:-false} in
+  true | false) ;;
+  *) fail "The parameter eraseFirst is \"$ERASE_FIRST\". Set it to true or false." ;;
+  esac
+  if [ -e "$WORK/journal" ]; then
+  stage partly-changed "$MIXED"
+  step undo
+  stage unchanged
+  fi
+  at_end clean_up
+  step check
   }
 
   load_backup() {
-    if [ -e must-erase ]; then
-      stage_without_swap
-      step erase
-    fi
+  if [ -e must-erase ]; then
+  stage_without_swap
+  step erase
+  fi
 
-    step unpack
+  step unpack
 
-    on_failure put_back
-    stage partly-changed "$MIXED"
-    step swap
-    stage restored
+  on_failure put_back
+  stage partly-changed "$MIXED"
+  step swap
+  stage restored
   }
 
   run_steps
@@ -343,20 +343,20 @@ files/unpack.ts: |
 mongodb/count.sh: |
   
   count_rows() {
-    sed -nE 's/^[^\t]*\tdone dumping [`"]?([^.]+\..*) \(([0-9]+) documents?\)$/\1 \2/p' log | without_internal |
-      sed -E '/^[^.]+\.system\.buckets\./!s/^([^.]+\.system\.).*/\1 0/; s/^([^.]+)\..* ([0-9]+)$/\2 \1/'
+  sed -nE 's/^[^\t]*\tdone dumping [`"]?([^.]+\..*) \(([0-9]+) documents?\)$/\1 \2/p' log | without_internal |
+  sed -E '/^[^.]+\.system\.buckets\./!s/^([^.]+\.system\.).*/\1 0/; s/^([^.]+)\..* ([0-9]+)$/\2 \1/'
   }
 mongodb/definitions.sh: |
   
   print_prelude() { { tail -c +5 | bsondump --quiet || true; } 2>/dev/null; }
 
   print_definitions() {
-    print_prelude | sed -nE '
-      /"type":"(view|timeseries)"[}]$/d
-      s/^[{]"db":"([^"]*)","collection":"(.*)","metadata":"(.+)","size":.*/\1.\2\t\3/
-      T
-      s/\\"/"/g
-      p'
+  print_prelude | sed -nE '
+  /"type":"(view|timeseries)"[}]$/d
+  s/^[{]"db":"([^"]*)","collection":"(.*)","metadata":"(.+)","size":.*/\1.\2\t\3/
+  T
+  s/\\"/"/g
+  p'
   }
 
   unzip_start() { { gzip -d <"$1" || true; } 2>/dev/null; } # ARCHIVE
@@ -365,23 +365,23 @@ mongodb/definitions.sh: |
 mongodb/drop.sh: |
   
   list_target() { # DATABASES, one on each line
-    { try_tool mongodump --archive --verbose --numParallelCollections=1 || true; } | head -c 1 >/dev/null
-    logged_collections 'archive prelude' | without_internal | awk -F . 'NR == FNR { wanted[$0]; next } $1 in wanted' \
-      <(printf '%s\n' "$1") -
+  { try_tool mongodump --archive --verbose --numParallelCollections=1 || true; } | head -c 1 >/dev/null
+  logged_collections 'archive prelude' | without_internal | awk -F . 'NR == FNR { wanted[$0]; next } $1 in wanted' \
+  <(printf '%s\n' "$1") -
   }
 
   drop_databases() { # DATABASES, one on each line
-    local databases=$1 newer=''
-    list_target "$databases" >present
-    if ! grep -q 'archive prelude' log; then newer='any that exist'; fi
-    mkdir -p drops
-    if { sed '/^admin$/d' <<<"$databases" && sed -n '/^admin\./p' present; } |
-      read_oplog drop '' '' >drops/oplog.bson 2>log && try_tool mongorestore --oplogReplay --dir=drops; then
-      return 0
-    fi
-    [ -n "$newer" ] || newer=$(grep -vxFf collections present) || return 0
-    remark warning "These collections are newer than the Backup, and stay: $(listed "$newer"). Drop them, or restore" \
-      "with the role dbAdminAnyDatabase. The cause: $(logged_cause | cut -c -180)."
+  local databases=$1 newer=''
+  list_target "$databases" >present
+  if ! grep -q 'archive prelude' log; then newer='any that exist'; fi
+  mkdir -p drops
+  if { sed '/^admin$/d' <<<"$databases" && sed -n '/^admin\./p' present; } |
+  read_oplog drop '' '' >drops/oplog.bson 2>log && try_tool mongorestore --oplogReplay --dir=drops; then
+  return 0
+  fi
+  [ -n "$newer" ] || newer=$(grep -vxFf collections present) || return 0
+  remark warning "These collections are newer than the Backup, and stay: $(listed "$newer"). Drop them, or restore" \
+  "with the role dbAdminAnyDatabase. The cause: $(logged_cause | cut -c -180)."
   }
 mongodb/dump.sh: |
   . "${0%/*}/../shared/contents.sh"
@@ -396,8 +396,8 @@ mongodb/dump.sh: |
   connect
   dump_server
   if [ ! -s names ]; then
-    mark_no_database
-    fail "The server $DB_HOST has no database with an application's collections. Check that the application writes to it."
+  mark_no_database
+  fail "The server $DB_HOST has no database with an application's collections. Check that the application writes to it."
   fi
   while read -r name; do record databases "$name"; done <names
   record_tallies count_rows
@@ -408,53 +408,53 @@ mongodb/export.sh: |
   . "${0%/*}/../mongodb/oplog.sh"
 
   query_oplog() { # OPTION...
-    mkdir -p query
-    (cd query && try_tool mongoexport --db=local --collection=oplog.rs --limit=1 "$@")
+  mkdir -p query
+  (cd query && try_tool mongoexport --db=local --collection=oplog.rs --limit=1 "$@")
   }
 
   await_usable_entry() {
-    local deadline=$((SECONDS + 25)) entry
-    while entry=$(query_oplog --sort='{"$natural":-1}' --fields=ts,ns,o.renameCollection); do
-      [[ $SECONDS -lt $deadline && $entry =~ \"renameCollection\"|\"admin\.system\.version\" ]] || break
-      sleep 1
-    done
-    grep -o '{"$timestamp":{[^}]*}}' <<<"$entry" || true
+  local deadline=$((SECONDS + 25)) entry
+  while entry=$(query_oplog --sort='{"$natural":-1}' --fields=ts,ns,o.renameCollection); do
+  [[ $SECONDS -lt $deadline && $entry =~ \"renameCollection\"|\"admin\.system\.version\" ]] || break
+  sleep 1
+  done
+  grep -o '{"$timestamp":{[^}]*}}' <<<"$entry" || true
   }
 
   list_databases() { # TIMESTAMP from before the dump
-    local change any='{"$exists":true}'
-    local commands='[{"o.create":'$any'},{"o.drop":'$any'},{"o.applyOps.o.create":'$any'}]'
-    if change=$(query_oplog --fields=ts --query='{"ts":{"$gt":'"$1"'},"op":"c","$or":'"$commands}") &&
-      [ -z "$change" ]; then
-      logged_databases 'done dumping'
-    else
-      databases_after_oplog archive
-    fi
+  local change any='{"$exists":true}'
+  local commands='[{"o.create":'$any'},{"o.drop":'$any'},{"o.applyOps.o.create":'$any'}]'
+  if change=$(query_oplog --fields=ts --query='{"ts":{"$gt":'"$1"'},"op":"c","$or":'"$commands}") &&
+  [ -z "$change" ]; then
+  logged_databases 'done dumping'
+  else
+  databases_after_oplog archive
+  fi
   }
 
   dump_with_oplog() {
-    local start cause
-    start=$(await_usable_entry)
-    if try_tool mongodump --archive --gzip --oplog >archive; then
-      if list_databases "$start" >names 2>log.oplog; then return 0; fi
-      mv log.oplog log
-    fi
-    cause=$(logged_cause)
-    [[ $cause != 'error getting oplog start'*'no documents'* ]] || return 1
-    record uncertain "The Backup holds no single moment, because the dump with the oplog failed: ${cause:0:250}." \
-      'It can lack writes that happened during the dump. Take another backup.'
-    return 1
+  local start cause
+  start=$(await_usable_entry)
+  if try_tool mongodump --archive --gzip --oplog >archive; then
+  if list_databases "$start" >names 2>log.oplog; then return 0; fi
+  mv log.oplog log
+  fi
+  cause=$(logged_cause)
+  [[ $cause != 'error getting oplog start'*'no documents'* ]] || return 1
+  record uncertain "The Backup holds no single moment, because the dump with the oplog failed: ${cause:0:250}." \
+  'It can lack writes that happened during the dump. Take another backup.'
+  return 1
   }
 
   dump_server() {
-    if [ -s replica-set ] && dump_with_oplog; then
-      has_moment=true
-      record oplog
-    else
-      has_moment=false
-      run_tool mongodump --archive --gzip >archive
-      logged_databases 'done dumping' >names
-    fi
+  if [ -s replica-set ] && dump_with_oplog; then
+  has_moment=true
+  record oplog
+  else
+  has_moment=false
+  run_tool mongodump --archive --gzip >archive
+  logged_databases 'done dumping' >names
+  fi
   }
 mongodb/load.sh: |
   . "${0%/*}/../mongodb/tools.sh"
@@ -463,112 +463,112 @@ mongodb/load.sh: |
 
   INSERT_OPTIONS=(--bypassDocumentValidation --batchSize=100)
   LOAD_OPTIONS=(--archive="$DUMP" --gzip "${INSERT_OPTIONS[@]}"
-    --nsExclude='admin.system.*' --nsExclude='admin.pbm*' --nsExclude='config.*')
+  --nsExclude='admin.system.*' --nsExclude='admin.pbm*' --nsExclude='config.*')
 
   read_collections() {
-    run_tool mongorestore --archive="$DUMP" --gzip --dryRun --verbose
-    logged_collections 'archive prelude' >collections
-    [ -s collections ] || fail "mongorestore has not listed the archive's collections, so it is unknown whether the" \
-      'Backup has an oplog. Use an image with the official database tools.'
+  run_tool mongorestore --archive="$DUMP" --gzip --dryRun --verbose
+  logged_collections 'archive prelude' >collections
+  [ -s collections ] || fail "mongorestore has not listed the archive's collections, so it is unknown whether the" \
+  'Backup has an oplog. Use an image with the official database tools.'
   }
 
   has_oplog() { grep -qxF .oplog collections; }
 
   create_collection() { # DATABASE.COLLECTION DEFINITION
-    local name=$1 definition=$2
-    mkdir -p empty
-    : >empty/collection.bson
-    LC_ALL=C.UTF-8 printf %b "$definition" >empty/collection.metadata.json
-    run_tool mongorestore --drop --db="${name%%.*}" --collection="${name#*.}" --dir=empty/collection.bson
+  local name=$1 definition=$2
+  mkdir -p empty
+  : >empty/collection.bson
+  LC_ALL=C.UTF-8 printf %b "$definition" >empty/collection.metadata.json
+  run_tool mongorestore --drop --db="${name%%.*}" --collection="${name#*.}" --dir=empty/collection.bson
   }
 
   load_with_unique_indexes_first() { # DATABASE, or * for all
-    local database=$1 name definition patterns=()
-    print_stored_definitions "$DUMP" | without_internal >definitions
-    while IFS=$'\t' read -r name definition; do
-      LC_ALL=C.UTF-8 printf -v name %b "$name"
-      [[ $database = '*' || $database = "${name%%.*}" ]] || continue
-      [[ $definition = *'"unique":'* && ${name#*.} != system.* ]] || continue
-      create_collection "$name" "$definition"
-      name=${name//\\/\\\\}
-      patterns+=("${name//\*/\\*}")
-    done <definitions
-    [ ${#patterns[@]} != 0 ] || fail_with_log mongorestore
+  local database=$1 name definition patterns=()
+  print_stored_definitions "$DUMP" | without_internal >definitions
+  while IFS=$'\t' read -r name definition; do
+  LC_ALL=C.UTF-8 printf -v name %b "$name"
+  [[ $database = '*' || $database = "${name%%.*}" ]] || continue
+  [[ $definition = *'"unique":'* && ${name#*.} != system.* ]] || continue
+  create_collection "$name" "$definition"
+  name=${name//\\/\\\\}
+  patterns+=("${name//\*/\\*}")
+  done <definitions
+  [ ${#patterns[@]} != 0 ] || fail_with_log mongorestore
 
-    run_tool mongorestore "${LOAD_OPTIONS[@]}" --drop --nsInclude="$database.*" --nsExclude='*.system.js' \
-      "${patterns[@]/#/--nsExclude=}"
-    run_tool mongorestore "${LOAD_OPTIONS[@]}" "${patterns[@]/#/--nsInclude=}"
+  run_tool mongorestore "${LOAD_OPTIONS[@]}" --drop --nsInclude="$database.*" --nsExclude='*.system.js' \
+  "${patterns[@]/#/--nsExclude=}"
+  run_tool mongorestore "${LOAD_OPTIONS[@]}" "${patterns[@]/#/--nsInclude=}"
   }
 
   list_skipped() {
-    sed -nE 's/.*\tfinished restoring [`"]?(.*[^`"])[`"]? \([0-9]+ documents?, ([1-9][0-9]*) failures?\)$/\2 in \1/p' log
+  sed -nE 's/.*\tfinished restoring [`"]?(.*[^`"])[`"]? \([0-9]+ documents?, ([1-9][0-9]*) failures?\)$/\2 in \1/p' log
   }
 
   warn_of_skipped() {
-    awk '
-      { name = substr($0, length($1) + 5); if (!(name in count)) names[++size] = name; count[name] = $1 }
-      END {
-        for (i = 1; i <= size; i++) {
-          item = count[names[i]] " in " names[i]
-          total += count[names[i]]
-          print "Skipped " item
-          if (i == 1 || length(text item) < 280) text = text (i > 1 ? ", " : "") item
-          else more = ", and more that the log of the pod lists"
-        }
-        if (size) print "warning: mongorestore skipped " total " of the Backup\047s documents, because their" \
-          " unique keys already existed: " text more ". A skipped document may be the newer one."
-      }' >&2
+  awk '
+  { name = substr($0, length($1) + 5); if (!(name in count)) names[++size] = name; count[name] = $1 }
+  END {
+  for (i = 1; i <= size; i++) {
+  item = count[names[i]] " in " names[i]
+  total += count[names[i]]
+  print "Skipped " item
+  if (i == 1 || length(text item) < 280) text = text (i > 1 ? ", " : "") item
+  else more = ", and more that the log of the pod lists"
+  }
+  if (size) print "warning: mongorestore skipped " total " of the Backup\047s documents, because their" \
+  " unique keys already existed: " text more ". A skipped document may be the newer one."
+  }' >&2
   }
 
   load_without_oplog() { # DATABASE, or * for all
-    local database=$1 status=0
-    try_tool mongorestore "${LOAD_OPTIONS[@]}" --drop --nsInclude="$database.*" || status=$?
-    list_skipped >skipped
-    if [ $status != 0 ]; then
-      grep -q 'Failed: .*error creating indexes.*E11000' log || fail_with_log mongorestore
-      load_with_unique_indexes_first "$database"
-      list_skipped >>skipped
-    fi
-    warn_of_skipped <skipped
+  local database=$1 status=0
+  try_tool mongorestore "${LOAD_OPTIONS[@]}" --drop --nsInclude="$database.*" || status=$?
+  list_skipped >skipped
+  if [ $status != 0 ]; then
+  grep -q 'Failed: .*error creating indexes.*E11000' log || fail_with_log mongorestore
+  load_with_unique_indexes_first "$database"
+  list_skipped >>skipped
+  fi
+  warn_of_skipped <skipped
   }
 
   replay() { # DATABASE, or * for all
-    try_tool mongorestore --archive=<(read_oplog select "$DUMP" "$1" 2>log.oplog) \
-      "${INSERT_OPTIONS[@]}" --drop --oplogReplay
+  try_tool mongorestore --archive=<(read_oplog select "$DUMP" "$1" 2>log.oplog) \
+  "${INSERT_OPTIONS[@]}" --drop --oplogReplay
   }
 
   explain_failed_replay() {
-    local cause
-    cause=$(logged_cause)
-    cause=${cause%%: \{*}
-    case $cause in
-      *'applyOps: (Unauthorized)'*)
-        echo 'the login may not replay it.' \
-          'Give it the roles readWriteAnyDatabase and dbAdminAnyDatabase, and restore again'
-        ;;
-      *'connection('* | *'server selection'* | *'(NotWritablePrimary)'* | \
-        *'(PrimarySteppedDown)'* | *'(Interrupted'* | *'(Shutdown'*)
-        fail_with_log mongorestore
-        ;;
-      *oplog* | *E11000*) printf %.250s "$cause" ;;
-      *) grep -m 1 . log.oplog || fail_with_log mongorestore ;;
-    esac
+  local cause
+  cause=$(logged_cause)
+  cause=${cause%%: \{*}
+  case $cause in
+  *'applyOps: (Unauthorized)'*)
+  echo 'the login may not replay it.' \
+  'Give it the roles readWriteAnyDatabase and dbAdminAnyDatabase, and restore again'
+  ;;
+  *'connection('* | *'server selection'* | *'(NotWritablePrimary)'* | \
+  *'(PrimarySteppedDown)'* | *'(Interrupted'* | *'(Shutdown'*)
+  fail_with_log mongorestore
+  ;;
+  *oplog* | *E11000*) printf %.250s "$cause" ;;
+  *) grep -m 1 . log.oplog || fail_with_log mongorestore ;;
+  esac
   }
 
   load_archive() { # DATABASE, or * for all
-    local database=$1 reason=
-    if has_oplog; then
-      if replay "$database"; then
-        list_skipped | sed -n '/\.system\.js$/p' | warn_of_skipped
-        return
-      fi
-      reason=$(explain_failed_replay)
-    fi
-    load_without_oplog "$database"
-    if [ -n "$reason" ]; then
-      echo 'warning: The dump was loaded without its oplog, so it can have only a part of the writes during the backup.' \
-        "The replay failed: $reason." >&2
-    fi
+  local database=$1 reason=
+  if has_oplog; then
+  if replay "$database"; then
+  list_skipped | sed -n '/\.system\.js$/p' | warn_of_skipped
+  return
+  fi
+  reason=$(explain_failed_replay)
+  fi
+  load_without_oplog "$database"
+  if [ -n "$reason" ]; then
+  echo 'warning: The dump was loaded without its oplog, so it can have only a part of the writes during the backup.' \
+  "The replay failed: $reason." >&2
+  fi
   }
 mongodb/oplog.pl: |
   use strict;
@@ -584,24 +584,24 @@ mongodb/oplog.pl: |
   my $REGULAR_EXPRESSION = 11;
 
   sub fields {
-    my ($bytes) = @_;
-    my ($at, @fields) = (4);
-    while (my $type = ord substr $bytes, $at, 1) {
-      my $start = index($bytes, "\0", $at) + 1;
-      my $size = $SIZE{$type};
-      $size = unpack('V', substr $bytes, $start, 4) + $BEYOND_LENGTH{$type} if exists $BEYOND_LENGTH{$type};
-      $size = index($bytes, "\0", index($bytes, "\0", $start) + 1) + 1 - $start if $type == $REGULAR_EXPRESSION;
-      die "The archive has a damaged document\n" unless $start && defined $size;
-      push @fields, substr($bytes, $at + 1, $start - $at - 2), chr($type) . substr $bytes, $start, $size;
-      $at = $start + $size;
-    }
-    return @fields;
+  my ($bytes) = @_;
+  my ($at, @fields) = (4);
+  while (my $type = ord substr $bytes, $at, 1) {
+  my $start = index($bytes, "\0", $at) + 1;
+  my $size = $SIZE{$type};
+  $size = unpack('V', substr $bytes, $start, 4) + $BEYOND_LENGTH{$type} if exists $BEYOND_LENGTH{$type};
+  $size = index($bytes, "\0", index($bytes, "\0", $start) + 1) + 1 - $start if $type == $REGULAR_EXPRESSION;
+  die "The archive has a damaged document\n" unless $start && defined $size;
+  push @fields, substr($bytes, $at + 1, $start - $at - 2), chr($type) . substr $bytes, $start, $size;
+  $at = $start + $size;
+  }
+  return @fields;
   }
 
   sub document {
-    my $bytes = '';
-    while (my ($name, $value) = splice @_, 0, 2) { $bytes .= substr($value, 0, 1) . "$name\0" . substr $value, 1 }
-    return pack('V', length($bytes) + 5) . "$bytes\0";
+  my $bytes = '';
+  while (my ($name, $value) = splice @_, 0, 2) { $bytes .= substr($value, 0, 1) . "$name\0" . substr $value, 1 }
+  return pack('V', length($bytes) + 5) . "$bytes\0";
   }
 
   sub members { fields(substr $_[0], 1) }
@@ -612,19 +612,19 @@ mongodb/oplog.pl: |
   my $input;
 
   sub take {
-    my ($size) = @_;
-    read($input, my $bytes, $size) == $size or die "The archive ends early\n";
-    return $bytes;
+  my ($size) = @_;
+  read($input, my $bytes, $size) == $size or die "The archive ends early\n";
+  return $bytes;
   }
 
   sub next_document {
-    my $length = take(4);
-    return $length eq $TERMINATOR ? undef : $length . take(unpack('V', $length) - 4);
+  my $length = take(4);
+  return $length eq $TERMINATOR ? undef : $length . take(unpack('V', $length) - 4);
   }
 
   sub open_archive {
-    open $input, '-|', 'gzip', '-dc', '--', $archive or die "Cannot run gzip: $!\n";
-    return take(4) . next_document();
+  open $input, '-|', 'gzip', '-dc', '--', $archive or die "Cannot run gzip: $!\n";
+  return take(4) . next_document();
   }
 
   sub close_archive { close $input or die "gzip cannot read the archive\n" }
@@ -632,49 +632,49 @@ mongodb/oplog.pl: |
   sub name_of { "$_[0]." . $_[1] =~ s/^system\.buckets\.//r }
 
   sub name_in {
-    my %fields = fields(@_);
-    return name_of(text($fields{db}), text($fields{collection}));
+  my %fields = fields(@_);
+  return name_of(text($fields{db}), text($fields{collection}));
   }
 
 
   sub command_entry {
-    my ($db, $verb, $collection, @options) = @_;
-    my $object = document($verb => string($collection), @options);
-    return document(op => string('c'), ns => string("$db.\$cmd"), o => "\x03$object");
+  my ($db, $verb, $collection, @options) = @_;
+  my $object = document($verb => string($collection), @options);
+  return document(op => string('c'), ns => string("$db.\$cmd"), o => "\x03$object");
   }
 
   sub operations {
-    my %entry = @_;
-    my ($db, $collection) = split /\./, text($entry{ns}), 2;
-    my %operation = (kind => text($entry{op}), db => $db, collection => $collection, entry => \%entry);
-    if ($operation{kind} eq 'c') {
-      my ($verb, $target, %options) = members($entry{o});
-      die "The oplog has a transaction of a sharded cluster\n" if $options{prepare} || $verb eq 'commitTransaction';
-      die "The oplog has a renamed collection\n" if $verb eq 'renameCollection';
-      if ($verb eq 'applyOps') {
-        my @items = members($target);
-        return map { operations(members($items[2 * $_ + 1])) } 0 .. @items / 2 - 1;
-      }
-      @operation{qw(kind collection)} = ($verb, text($target));
-    } elsif ($operation{kind} =~ /^[iud]$/) {
-      my %key = members($entry{o2} // $entry{o});
-      $operation{id} = $key{_id};
-      $operation{view} = text($key{_id}) if $collection eq 'system.views';
-    } else {
-      return;
-    }
-    $operation{name} = $operation{view} // name_of($db, $operation{collection});
-    return \%operation;
+  my %entry = @_;
+  my ($db, $collection) = split /\./, text($entry{ns}), 2;
+  my %operation = (kind => text($entry{op}), db => $db, collection => $collection, entry => \%entry);
+  if ($operation{kind} eq 'c') {
+  my ($verb, $target, %options) = members($entry{o});
+  die "The oplog has a transaction of a sharded cluster\n" if $options{prepare} || $verb eq 'commitTransaction';
+  die "The oplog has a renamed collection\n" if $verb eq 'renameCollection';
+  if ($verb eq 'applyOps') {
+  my @items = members($target);
+  return map { operations(members($items[2 * $_ + 1])) } 0 .. @items / 2 - 1;
+  }
+  @operation{qw(kind collection)} = ($verb, text($target));
+  } elsif ($operation{kind} =~ /^[iud]$/) {
+  my %key = members($entry{o2} // $entry{o});
+  $operation{id} = $key{_id};
+  $operation{view} = text($key{_id}) if $collection eq 'system.views';
+  } else {
+  return;
+  }
+  $operation{name} = $operation{view} // name_of($db, $operation{collection});
+  return \%operation;
   }
 
   sub oplog_reader {
-    my ($entries, $number) = (0, 0);
-    return sub {
-      return unless $entries++;
-      my @operations = operations(fields(@_));
-      $_->{number} = ++$number for @operations;
-      return @operations;
-    };
+  my ($entries, $number) = (0, 0);
+  return sub {
+  return unless $entries++;
+  my @operations = operations(fields(@_));
+  $_->{number} = ++$number for @operations;
+  return @operations;
+  };
   }
 
 
@@ -684,118 +684,118 @@ mongodb/oplog.pl: |
   sub is_selected { $_[0] !~ /$internal|^[^.]*\.system\.views$/ && ($database eq '*' || index($_[0], "$database.") == 0) }
 
   sub note {
-    my ($kind, $db, $name, $view, $id, $number) = @{ $_[0] }{qw(kind db name view id number)};
-    if ($kind eq 'dropDatabase') {
-      delete @created{ grep { index($_, "$db.") == 0 } keys %created };
-    } elsif (!is_selected($name)) {
-      return;
-    } elsif ($kind eq 'create' || $view && $kind eq 'i' && !exists $created{$name}) {
-      $created{$name} = $number;
-    } elsif ($kind eq 'drop' || $view && $kind eq 'd') {
-      delete $created{$name};
-    } elsif ($kind eq 'u') {
-      $has_updates{$name} = 1;
-    } elsif ($kind eq 'd' && $has_updates{$name} && $command eq 'select') {
-      $deleted{"$name\0$id"} = $number;
-      die "The oplog deletes more than $MOST_DELETIONS documents\n" if keys %deleted > $MOST_DELETIONS;
-    }
+  my ($kind, $db, $name, $view, $id, $number) = @{ $_[0] }{qw(kind db name view id number)};
+  if ($kind eq 'dropDatabase') {
+  delete @created{ grep { index($_, "$db.") == 0 } keys %created };
+  } elsif (!is_selected($name)) {
+  return;
+  } elsif ($kind eq 'create' || $view && $kind eq 'i' && !exists $created{$name}) {
+  $created{$name} = $number;
+  } elsif ($kind eq 'drop' || $view && $kind eq 'd') {
+  delete $created{$name};
+  } elsif ($kind eq 'u') {
+  $has_updates{$name} = 1;
+  } elsif ($kind eq 'd' && $has_updates{$name} && $command eq 'select') {
+  $deleted{"$name\0$id"} = $number;
+  die "The oplog deletes more than $MOST_DELETIONS documents\n" if keys %deleted > $MOST_DELETIONS;
+  }
   }
 
   sub survey {
-    my $read = oplog_reader();
-    open_archive();
-    while (my $definition = next_document()) {
-      my $name = name_in($definition);
-      $created{$name} = 0 if $name ne '.oplog' && is_selected($name);
-    }
-    until (eof $input) {
-      my $is_oplog = name_in(next_document()) eq '.oplog';
-      while (my $document = next_document()) {
-        if ($is_oplog) { note($_) for $read->($document) }
-      }
-    }
-    close_archive();
+  my $read = oplog_reader();
+  open_archive();
+  while (my $definition = next_document()) {
+  my $name = name_in($definition);
+  $created{$name} = 0 if $name ne '.oplog' && is_selected($name);
+  }
+  until (eof $input) {
+  my $is_oplog = name_in(next_document()) eq '.oplog';
+  while (my $document = next_document()) {
+  if ($is_oplog) { note($_) for $read->($document) }
+  }
+  }
+  close_archive();
   }
 
 
   sub entries_for {
-    my ($kind, $db, $collection, $name, $view, $id, $number, $entry) =
-      @{ $_[0] }{qw(kind db collection name view id number entry)};
-    return unless exists $created{$name} && $number >= $created{$name};
-    return if $kind eq 'u' && $number < ($deleted{"$name\0$id"} // 0);
-    if ($view) {
-      return if $kind eq 'd';
-      my %options = members($entry->{o});
-      delete $options{_id};
-      my $own = substr $view, length "$db.";
-      return command_entry($db, drop => $own), command_entry($db, create => $own, %options);
-    }
-    my @before = $kind eq 'create' && $collection ne 'system.js' ? command_entry($db, drop => $collection) : ();
-    return @before, document(map { $_ => $entry->{$_} } qw(op ns o), $kind eq 'u' ? 'o2' : ());
+  my ($kind, $db, $collection, $name, $view, $id, $number, $entry) =
+  @{ $_[0] }{qw(kind db collection name view id number entry)};
+  return unless exists $created{$name} && $number >= $created{$name};
+  return if $kind eq 'u' && $number < ($deleted{"$name\0$id"} // 0);
+  if ($view) {
+  return if $kind eq 'd';
+  my %options = members($entry->{o});
+  delete $options{_id};
+  my $own = substr $view, length "$db.";
+  return command_entry($db, drop => $own), command_entry($db, create => $own, %options);
+  }
+  my @before = $kind eq 'create' && $collection ne 'system.js' ? command_entry($db, drop => $collection) : ();
+  return @before, document(map { $_ => $entry->{$_} } qw(op ns o), $kind eq 'u' ? 'o2' : ());
   }
 
   my @CRC_TABLE = map {
-    my $crc = $_;
-    $crc = $crc >> 1 ^ ($crc & 1 ? 0xC96C5795D7870F42 : 0) for 1 .. 8;
-    $crc;
+  my $crc = $_;
+  $crc = $crc >> 1 ^ ($crc & 1 ? 0xC96C5795D7870F42 : 0) for 1 .. 8;
+  $crc;
   } 0 .. 255;
 
   sub extend_crc {
-    my ($crc, $bytes) = (~$_[0], $_[1]);
-    $crc = $CRC_TABLE[($crc ^ vec $bytes, $_, 8) & 255] ^ $crc >> 8 for 0 .. length($bytes) - 1;
-    return ~$crc;
+  my ($crc, $bytes) = (~$_[0], $_[1]);
+  $crc = $CRC_TABLE[($crc ^ vec $bytes, $_, 8) & 255] ^ $crc >> 8 for 0 .. length($bytes) - 1;
+  return ~$crc;
   }
 
   sub is_kept { $_[0] eq '.oplog' || exists $created{ $_[0] } }
 
   sub print_selection {
-    my ($read, $crc) = (oplog_reader(), 0);
-    print open_archive();
-    while (my $definition = next_document()) { print $definition if is_kept(name_in($definition)) }
-    print $TERMINATOR;
-    until (eof $input) {
-      my $header = next_document();
-      my $name = name_in($header);
-      if ($name eq '.oplog') {
-        print document(%{ { fields($header), CRC => "\x12" . pack 'Q<', $crc } });
-        while (my $entry = next_document()) {
-          my $bytes = join '', map { entries_for($_) } $read->($entry);
-          $crc = extend_crc($crc, $bytes);
-          print $bytes;
-        }
-        print $TERMINATOR;
-      } elsif (is_kept($name)) {
-        print $header;
-        while (my $document = next_document()) { print $document }
-        print $TERMINATOR;
-      } else {
-        1 while next_document();
-      }
-    }
-    close_archive();
+  my ($read, $crc) = (oplog_reader(), 0);
+  print open_archive();
+  while (my $definition = next_document()) { print $definition if is_kept(name_in($definition)) }
+  print $TERMINATOR;
+  until (eof $input) {
+  my $header = next_document();
+  my $name = name_in($header);
+  if ($name eq '.oplog') {
+  print document(%{ { fields($header), CRC => "\x12" . pack 'Q<', $crc } });
+  while (my $entry = next_document()) {
+  my $bytes = join '', map { entries_for($_) } $read->($entry);
+  $crc = extend_crc($crc, $bytes);
+  print $bytes;
+  }
+  print $TERMINATOR;
+  } elsif (is_kept($name)) {
+  print $header;
+  while (my $document = next_document()) { print $document }
+  print $TERMINATOR;
+  } else {
+  1 while next_document();
+  }
+  }
+  close_archive();
   }
 
   sub drop_entry {
-    my ($db, $collection) = split /\./, $_[0], 2;
-    return command_entry($db, drop => $collection) if defined $collection;
-    my $object = document(dropDatabase => "\x10" . pack 'V', 1);
-    return document(op => string('c'), ns => string("$db.\$cmd"), o => "\x03$object");
+  my ($db, $collection) = split /\./, $_[0], 2;
+  return command_entry($db, drop => $collection) if defined $collection;
+  my $object = document(dropDatabase => "\x10" . pack 'V', 1);
+  return document(op => string('c'), ns => string("$db.\$cmd"), o => "\x03$object");
   }
 
   if ($command eq 'drop') {
-    print drop_entry($_) for map { /(.+)/ } <STDIN>;
-    exit;
+  print drop_entry($_) for map { /(.+)/ } <STDIN>;
+  exit;
   }
   survey();
   if ($command eq 'select') {
-    print_selection();
+  print_selection();
   } else {
-    print s/\..*//sr, "\n" for keys %created;
+  print s/\..*//sr, "\n" for keys %created;
   }
 mongodb/oplog.sh: |
   
   read_oplog() { # databases|select|drop ARCHIVE DATABASE, or * for all
-    LC_ALL=C perl "${0%/*}/../mongodb/oplog.pl" "$1" "$2" "$INTERNAL" "$3"
+  LC_ALL=C perl "${0%/*}/../mongodb/oplog.pl" "$1" "$2" "$INTERNAL" "$3"
   }
 
   databases_after_oplog() { read_oplog databases "$1" '*' | sort -u; } # ARCHIVE
@@ -805,23 +805,23 @@ mongodb/renames.sh: |
   with_uuid() { sed -nE 's/^([^\t]*)\t.*"uuid":"([0-9a-f]+)".*/\2\t\1/p'; }
 
   record_renames() {
-    local renamed
-    sed -nE 's/^[^\t]*\tdone dumping [`"]?(.*[^`"])[`"]? \(0 documents\)$/\1/p' log |
-      sed '/\.tmp\.agg_out\./d' | without_internal >empty
-    [ -s empty ] || return 0
+  local renamed
+  sed -nE 's/^[^\t]*\tdone dumping [`"]?(.*[^`"])[`"]? \(0 documents\)$/\1/p' log |
+  sed '/\.tmp\.agg_out\./d' | without_internal >empty
+  [ -s empty ] || return 0
 
-    print_stored_definitions archive | with_uuid >before
-    { try_tool mongodump --archive --numParallelCollections=1 || true; } | print_definitions | with_uuid >after
-    [ -s after ] || record unchecked 'The collections could not be listed again, to find those that were renamed.'
-    renamed=$(awk -F '\t' '
-      FILENAME == "empty" { empty[$0] }
-      FILENAME == "before" && $2 in empty { old[$1] = $2 }
-      FILENAME == "after" && $1 in old && old[$1] != $2 { printf "%s%s to %s", count++ ? ", " : "", old[$1], $2 }
-    ' empty before after)
-    if [ -n "$renamed" ]; then
-      record uncertain "The Backup has no documents of a collection that was renamed during the dump: ${renamed:0:200}." \
-        'Take another backup.'
-    fi
+  print_stored_definitions archive | with_uuid >before
+  { try_tool mongodump --archive --numParallelCollections=1 || true; } | print_definitions | with_uuid >after
+  [ -s after ] || record unchecked 'The collections could not be listed again, to find those that were renamed.'
+  renamed=$(awk -F '\t' '
+  FILENAME == "empty" { empty[$0] }
+  FILENAME == "before" && $2 in empty { old[$1] = $2 }
+  FILENAME == "after" && $1 in old && old[$1] != $2 { printf "%s%s to %s", count++ ? ", " : "", old[$1], $2 }
+  ' empty before after)
+  if [ -n "$renamed" ]; then
+  record uncertain "The Backup has no documents of a collection that was renamed during the dump: ${renamed:0:200}." \
+  'Take another backup.'
+  fi
   }
 mongodb/restore.sh: |
   . "${0%/*}/../shared/restore-frame.sh"
@@ -831,23 +831,23 @@ mongodb/restore.sh: |
   RENAME_ADVICE='A MongoDB database cannot be restored under another name.'
 
   resolve_destination() {
-    connect
-    report_destination "$DB_HOST:$DB_PORT"
+  connect
+  report_destination "$DB_HOST:$DB_PORT"
   }
 
   check_destination() {
-    read_collections
-    stored=$(databases_of <collections)
-    if has_oplog && databases_after_oplog "$DUMP" >names 2>/dev/null; then stored=$(cat names); fi
-    choose_destination "$stored" "${DB_NAME:-}" "${USUAL_DB_NAME:-}"
-    [ -z "$new_name" ] || reject_destination "$stored" "$new_name"
+  read_collections
+  stored=$(databases_of <collections)
+  if has_oplog && databases_after_oplog "$DUMP" >names 2>/dev/null; then stored=$(cat names); fi
+  choose_destination "$stored" "${DB_NAME:-}" "${USUAL_DB_NAME:-}"
+  [ -z "$new_name" ] || reject_destination "$stored" "$new_name"
   }
 
   load_backup() {
-    stage partly-changed
-    if [ "${DATABASE:-*}" = '*' ]; then drop_databases "$stored"; else drop_databases "$DATABASE"; fi
-    load_archive "${DATABASE:-*}"
-    remark warning "A restore creates no users or roles. On a new server, create the application's users again."
+  stage partly-changed
+  if [ "${DATABASE:-*}" = '*' ]; then drop_databases "$stored"; else drop_databases "$DATABASE"; fi
+  load_archive "${DATABASE:-*}"
+  remark warning "A restore creates no users or roles. On a new server, create the application's users again."
   }
 
   run_steps
@@ -860,15 +860,15 @@ mongodb/test.sh: |
   mkdir data
   port=$((20000 + RANDOM % 7000))
   mongod --dbpath=data --bind_ip=127.0.0.1 --port=$port --nounixsocket --wiredTigerCacheSizeGB=0.25 \
-    --setParameter=maxIndexBuildMemoryUsageMegabytes=100 >server.log 2>&1 &
+  --setParameter=maxIndexBuildMemoryUsageMegabytes=100 >server.log 2>&1 &
   server=$!
   trap '{ kill -9 $server; wait $server; } 2>/dev/null || true' EXIT
   until grep -qs 'Waiting for connections' server.log; do
-    if ! kill -0 $server 2>/dev/null; then
-      cause=$(grep -m 1 '"s":"[EF]"' server.log || tail -n 1 server.log)
-      fail "The test's mongod did not start: ${cause:0:450}"
-    fi
-    sleep 0.2
+  if ! kill -0 $server 2>/dev/null; then
+  cause=$(grep -m 1 '"s":"[EF]"' server.log || tail -n 1 server.log)
+  fail "The test's mongod did not start: ${cause:0:450}"
+  fi
+  sleep 0.2
   done
 
   uri=mongodb://127.0.0.1:$port/
@@ -882,28 +882,28 @@ mongodb/tools.sh: |
   export GOMEMLIMIT=${GOMEMLIMIT:-300MiB}
 
   try_tool() { # PROGRAM ARGUMENT...
-    "$1" --uri="$uri" "${login[@]}" "${@:2}" <<<"${DB_PASSWORD:-}" 2>log
+  "$1" --uri="$uri" "${login[@]}" "${@:2}" <<<"${DB_PASSWORD:-}" 2>log
   }
 
   logged_cause() {
-    local cause
-    cause=$(grep -m 1 'Failed: ' log || sed '/failed to get server version$/d' log | tail -n 1)
-    cause=$(sed -E 's/applyOps \([^)]*\):/applyOps:/' <<<"$cause")
-    cause=${cause#*$'\t'}
-    cause=${cause#Failed: }
-    printf %s "${cause%.}"
+  local cause
+  cause=$(grep -m 1 'Failed: ' log || sed '/failed to get server version$/d' log | tail -n 1)
+  cause=$(sed -E 's/applyOps \([^)]*\):/applyOps:/' <<<"$cause")
+  cause=${cause#*$'\t'}
+  cause=${cause#Failed: }
+  printf %s "${cause%.}"
   }
 
   fail_with_log() { # PROGRAM
-    local cause
-    cause=$(logged_cause)
-    case $cause in
-      *AuthenticationFailed* | *Unauthorized*)
-        fail "$1 was denied: ${cause:0:230}." \
-          "The user must be in the database admin, with the roles backup, restore and clusterMonitor. $(login_advice)"
-        ;;
-      *) fail "$1 failed: ${cause:0:500}" ;;
-    esac
+  local cause
+  cause=$(logged_cause)
+  case $cause in
+  *AuthenticationFailed* | *Unauthorized*)
+  fail "$1 was denied: ${cause:0:230}." \
+  "The user must be in the database admin, with the roles backup, restore and clusterMonitor. $(login_advice)"
+  ;;
+  *) fail "$1 failed: ${cause:0:500}" ;;
+  esac
   }
 
   run_tool() { try_tool "$@" || fail_with_log "$1"; } # PROGRAM ARGUMENT...
@@ -911,15 +911,15 @@ mongodb/tools.sh: |
   probe_server() { LC_ALL=C timeout 5 bash -c ': <"/dev/tcp/$0/$1"' "$DB_HOST" "$DB_PORT"; }
 
   connect() {
-    : "${DB_PORT:=27017}"
-    await_server probe_server
-    if [ -n "${DB_PASSWORD:-}" ]; then login+=(--username="${DB_USER:-root}" --authenticationDatabase=admin); fi
-    if [ -n "${DB_CA_FILE:-}" ]; then login+=(--ssl --sslCAFile="$DB_CA_FILE"); fi
-    uri="mongodb://$DB_HOST:$DB_PORT/"
-    run_tool mongoexport --db=local --collection=system.replset >replica-set
-    if grep -q '"host":.*"host":' replica-set; then
-      uri+="?replicaSet=$(sed -E 's/^[{]"_id":"([^"]*)".*/\1/' replica-set)"
-    fi
+  : "${DB_PORT:=27017}"
+  await_server probe_server
+  if [ -n "${DB_PASSWORD:-}" ]; then login+=(--username="${DB_USER:-root}" --authenticationDatabase=admin); fi
+  if [ -n "${DB_CA_FILE:-}" ]; then login+=(--ssl --sslCAFile="$DB_CA_FILE"); fi
+  uri="mongodb://$DB_HOST:$DB_PORT/"
+  run_tool mongoexport --db=local --collection=system.replset >replica-set
+  if grep -q '"host":.*"host":' replica-set; then
+  uri+="?replicaSet=$(sed -E 's/^[{]"_id":"([^"]*)".*/\1/' replica-set)"
+  fi
   }
 
   INTERNAL='^(admin\.system\.|admin\.pbm|config\.|local\.)'
@@ -927,7 +927,7 @@ mongodb/tools.sh: |
   without_internal() { sed -E "/$INTERNAL/d"; }
 
   logged_collections() { # WORDS
-    sed -nE "s/^[^\t]*\t$1 [\`\"]?([^.]*\..*[^\`\"])[\`\"]?$/\1/p" log
+  sed -nE "s/^[^\t]*\t$1 [\`\"]?([^.]*\..*[^\`\"])[\`\"]?$/\1/p" log
   }
 
   databases_of() { without_internal | cut -d . -f 1 | sed '/^$/d' | sort -u; }
@@ -936,76 +936,76 @@ mongodb/tools.sh: |
 mysql/account.sh: |
   
   read_account() {
-    local answer user
-    answer=$(sql 'SELECT version(), current_user()' 2>error) || fail "$(cause)"
-    user=${answer#*$'\t'}
-    account=$(identifier "${user%@*}")@$(identifier "${user##*@}")
-    if [[ $answer != *MariaDB*$'\t'* ]]; then
-      engine=mysql
-    elif [ "$FORMAT" = mysql ]; then
-      fail 'The server is MariaDB. Use the class mariadb for it.'
-    else
-      engine=mariadb
-    fi
-    sql 'SHOW GRANTS' | sed -nE 's/^GRANT ([A-Z_, ]+) ON ((\*|`([^`]|``)+`)\.\*) TO .*/\1\t\2/p' >grants
+  local answer user
+  answer=$(sql 'SELECT version(), current_user()' 2>error) || fail "$(cause)"
+  user=${answer#*$'\t'}
+  account=$(identifier "${user%@*}")@$(identifier "${user##*@}")
+  if [[ $answer != *MariaDB*$'\t'* ]]; then
+  engine=mysql
+  elif [ "$FORMAT" = mysql ]; then
+  fail 'The server is MariaDB. Use the class mariadb for it.'
+  else
+  engine=mariadb
+  fi
+  sql 'SHOW GRANTS' | sed -nE 's/^GRANT ([A-Z_, ]+) ON ((\*|`([^`]|``)+`)\.\*) TO .*/\1\t\2/p' >grants
   }
 
   level_includes() {
-    local level=$1 db=$2 glob
-    glob=$(sed 's/[][*?]/\\&/g; s/%/*/g; s/\\_/\n/g; s/_/?/g; s/\n/_/g' <<<"$level")
-    [[ "$(identifier "$db").*" == $glob ]]
+  local level=$1 db=$2 glob
+  glob=$(sed 's/[][*?]/\\&/g; s/%/*/g; s/\\_/\n/g; s/_/?/g; s/\n/_/g' <<<"$level")
+  [[ "$(identifier "$db").*" == $glob ]]
   }
 
   may() {
-    local privilege=$1 db=${2:-} list level
-    while IFS=$'\t' read -r list level; do
-      if [[ ,${list//, /,}, != *,"$privilege",* && $list != 'ALL PRIVILEGES' ]]; then continue; fi
-      if [ "$level" = '*.*' ]; then return 0; fi
-      if [ $# = 2 ] && level_includes "$level" "$db"; then return 0; fi
-    done <grants
-    return 1
+  local privilege=$1 db=${2:-} list level
+  while IFS=$'\t' read -r list level; do
+  if [[ ,${list//, /,}, != *,"$privilege",* && $list != 'ALL PRIVILEGES' ]]; then continue; fi
+  if [ "$level" = '*.*' ]; then return 0; fi
+  if [ $# = 2 ] && level_includes "$level" "$db"; then return 0; fi
+  done <grants
+  return 1
   }
 
   data_identity() {
-    local query="SELECT unix_timestamp(create_time) FROM information_schema.tables
-      WHERE table_schema = 'mysql' AND table_name = 'global_priv'"
-    if [ "$engine" = mysql ]; then query='SELECT conv(left(sha2(@@server_uuid, 256), 15), 16, 10)'; fi
-    sql "$query" 2>error || true
+  local query="SELECT unix_timestamp(create_time) FROM information_schema.tables
+  WHERE table_schema = 'mysql' AND table_name = 'global_priv'"
+  if [ "$engine" = mysql ]; then query='SELECT conv(left(sha2(@@server_uuid, 256), 15), 16, 10)'; fi
+  sql "$query" 2>error || true
   }
 
   list_accounts() {
-    local is_role=FALSE
-    if [ "$engine" = mariadb ]; then is_role="is_role = 'Y'"; fi
-    { session_start '' && echo "SELECT concat($(quoted user), if($is_role, '', concat('@', $(quoted host))))
-      FROM mysql.user"; } | client 2>error || printf '%s\n' "${account//\\/\\\\}"
+  local is_role=FALSE
+  if [ "$engine" = mariadb ]; then is_role="is_role = 'Y'"; fi
+  { session_start '' && echo "SELECT concat($(quoted user), if($is_role, '', concat('@', $(quoted host))))
+  FROM mysql.user"; } | client 2>error || printf '%s\n' "${account//\\/\\\\}"
   }
 mysql/advice.sh: |
   
   AS_ROOT='Use root, through the parameters secret, user and passwordKey.'
 
   how_to_recover() {
-    local where=''
-    if [ ${#databases[@]} -gt 1 ]; then where=' in each database'; fi
-    echo "The old data is kept on the server. Run the restore again, or put it back$where with:" \
-      "$(put_back_command "${databases[0]}")"
+  local where=''
+  if [ ${#databases[@]} -gt 1 ]; then where=' in each database'; fi
+  echo "The old data is kept on the server. Run the restore again, or put it back$where with:" \
+  "$(put_back_command "${databases[0]}")"
   }
 
   advice() {
-    local otherwise=${1:-}
-    case $(cause) in
-      'ERROR 141'[89]*) echo 'Set log_bin_trust_function_creators=1 on the server.' ;;
-      'ERROR 1118'*) echo 'Set innodb_strict_mode=0 on the server and its replicas.' ;;
-      'ERROR 1044'* | 'ERROR 114'[23]* | 'ERROR 1227'* | 'ERROR 1370'*) echo "$AS_ROOT" ;;
-      'ERROR 1205'*) echo 'Another session holds a lock. Stop the application, or end its open transactions.' ;;
-      'ERROR 1062'* | 'ERROR 1050'*) echo 'Stop the application during the restore.' ;;
-      'ERROR 1114'* | 'ERROR 1021'*) echo 'Enlarge the volume.' ;;
-      *) echo "$otherwise" ;;
-    esac
+  local otherwise=${1:-}
+  case $(cause) in
+  'ERROR 141'[89]*) echo 'Set log_bin_trust_function_creators=1 on the server.' ;;
+  'ERROR 1118'*) echo 'Set innodb_strict_mode=0 on the server and its replicas.' ;;
+  'ERROR 1044'* | 'ERROR 114'[23]* | 'ERROR 1227'* | 'ERROR 1370'*) echo "$AS_ROOT" ;;
+  'ERROR 1205'*) echo 'Another session holds a lock. Stop the application, or end its open transactions.' ;;
+  'ERROR 1062'* | 'ERROR 1050'*) echo 'Stop the application during the restore.' ;;
+  'ERROR 1114'* | 'ERROR 1021'*) echo 'Enlarge the volume.' ;;
+  *) echo "$otherwise" ;;
+  esac
   }
 
   explain() {
-    local problem=$1 otherwise=${2:-}
-    fail "$problem: $(cause). $(advice "$otherwise")"
+  local problem=$1 otherwise=${2:-}
+  fail "$problem: $(cause). $(advice "$otherwise")"
   }
 mysql/archive.sh: |
   . "${0%/*}/../mysql/lines.sh"
@@ -1015,261 +1015,261 @@ mysql/archive.sh: |
   read_dump() { each_line -f "${0%/*}/../mysql/select.awk" "$@" <"$DUMP"; }
 
   scan_dump() {
-    read_dump -f "${0%/*}/../mysql/index.awk" >index 2>error || fail "The dump cannot be read: $(cause)"
-    indexed database >selected
-    mapfile -t databases <selected
-    if [[ ${DATABASE:-*} != '*' && ! -s selected && ! -f has-system ]]; then
-      fail "The Backup has no database $DATABASE"
-    fi
+  read_dump -f "${0%/*}/../mysql/index.awk" >index 2>error || fail "The dump cannot be read: $(cause)"
+  indexed database >selected
+  mapfile -t databases <selected
+  if [[ ${DATABASE:-*} != '*' && ! -s selected && ! -f has-system ]]; then
+  fail "The Backup has no database $DATABASE"
+  fi
   }
 
   stored_databases() {
-    indexed uses
-    if [ -f has-system ]; then echo mysql; fi
+  indexed uses
+  if [ -f has-system ]; then echo mysql; fi
   }
 
   each_database() {
-    local action=$1 db
-    for db in "${databases[@]}"; do "$action" "$db"; done
+  local action=$1 db
+  for db in "${databases[@]}"; do "$action" "$db"; done
   }
 
   indexed() {
-    local prefix=$1$'\t' db=${2:-}
-    if [ -n "$db" ]; then prefix+=$db$'\t'; fi
-    KEY=$prefix awk 'index($0, ENVIRON["KEY"]) == 1 { print substr($0, length(ENVIRON["KEY"]) + 1) }' index
+  local prefix=$1$'\t' db=${2:-}
+  if [ -n "$db" ]; then prefix+=$db$'\t'; fi
+  KEY=$prefix awk 'index($0, ENVIRON["KEY"]) == 1 { print substr($0, length(ENVIRON["KEY"]) + 1) }' index
   }
 
   is_indexed() {
-    local IFS=$'\t'
-    grep -qxFe "$*" index
+  local IFS=$'\t'
+  grep -qxFe "$*" index
   }
 
   has_whole_databases() { grep -qE $'^(replaces|account)\t.' index; }
 
   keeps_present() {
-    local db=$1 kind=$2 pattern drops
-    case $kind in
-      routines) pattern=' DROP (FUNCTION|PROCEDURE|PACKAGE) ' ;;
-      events) pattern=' DROP EVENT ' ;;
-      *) return 1 ;;
-    esac
-    is_indexed lacks "$db" "$kind" || return 1
-    drops=$(indexed drop "$db")
-    [[ ! $drops =~ $pattern ]]
+  local db=$1 kind=$2 pattern drops
+  case $kind in
+  routines) pattern=' DROP (FUNCTION|PROCEDURE|PACKAGE) ' ;;
+  events) pattern=' DROP EVENT ' ;;
+  *) return 1 ;;
+  esac
+  is_indexed lacks "$db" "$kind" || return 1
+  drops=$(indexed drop "$db")
+  [[ ! $drops =~ $pattern ]]
   }
 
   packet_needed() {
-    local longest
-    longest=$(indexed longest)
-    echo $((((longest + 1024) / MIB + 1) * MIB))
+  local longest
+  longest=$(indexed longest)
+  echo $((((longest + 1024) / MIB + 1) * MIB))
   }
 
   print_statements() {
-    local imitated=$1
-    IMITATED=$imitated read_dump -f "${0%/*}/../mysql/rewrite.awk" -v engine="$engine"
+  local imitated=$1
+  IMITATED=$imitated read_dump -f "${0%/*}/../mysql/rewrite.awk" -v engine="$engine"
   }
 
   load_as_written() { DATABASE=$1 read_dump -v as_written=1 | client; }
 mysql/checks.sh: |
   
   require_privileges() {
-    local db=$1 privilege
-    for privilege in SELECT INSERT CREATE DROP ALTER 'CREATE VIEW' TRIGGER; do
-      may "$privilege" "$db" ||
-        fail "The user $DB_USER lacks the privilege $privilege on $db. Grant it ALL on that database, or use root."
-    done
+  local db=$1 privilege
+  for privilege in SELECT INSERT CREATE DROP ALTER 'CREATE VIEW' TRIGGER; do
+  may "$privilege" "$db" ||
+  fail "The user $DB_USER lacks the privilege $privilege on $db. Grant it ALL on that database, or use root."
+  done
   }
 
   check_target() {
-    local own_account=$1
-    each_database check_damage
-    each_database check_left_out
-    check_packet
-    check_definers "${databases[0]}" "$own_account"
-    each_database check_programs
+  local own_account=$1
+  each_database check_damage
+  each_database check_left_out
+  check_packet
+  check_definers "${databases[0]}" "$own_account"
+  each_database check_programs
   }
 
   check_damage() {
-    local db=$1 print_lines damaged
-    format_rows "$db" '`%b`.`%b`' "SELECT table_schema, table_name $TABLES
-      AND table_type <> 'VIEW' AND coalesce(engine, 'InnoDB') = 'InnoDB'" >tables
-    sed 's/.*/SHOW CREATE TABLE &;/' tables | client --force >/dev/null 2>error || true
-    print_lines=$(sed -nE 's/^ERROR (1030|1812|1877|1932) .* at line ([0-9]+):.*/\2p/p' error)
-    damaged=$(sed -n "$print_lines" tables | sed '6,$d' | paste -sd,)
-    if [ -n "$damaged" ]; then
-      fail 'Damaged tables cannot be set aside. Copy their files if you need them, and restore again after:' \
-        "SET foreign_key_checks = 0; DROP TABLE $damaged;"
-    fi
+  local db=$1 print_lines damaged
+  format_rows "$db" '`%b`.`%b`' "SELECT table_schema, table_name $TABLES
+  AND table_type <> 'VIEW' AND coalesce(engine, 'InnoDB') = 'InnoDB'" >tables
+  sed 's/.*/SHOW CREATE TABLE &;/' tables | client --force >/dev/null 2>error || true
+  print_lines=$(sed -nE 's/^ERROR (1030|1812|1877|1932) .* at line ([0-9]+):.*/\2p/p' error)
+  damaged=$(sed -n "$print_lines" tables | sed '6,$d' | paste -sd,)
+  if [ -n "$damaged" ]; then
+  fail 'Damaged tables cannot be set aside. Copy their files if you need them, and restore again after:' \
+  "SET foreign_key_checks = 0; DROP TABLE $damaged;"
+  fi
   }
 
   check_left_out() {
-    local db=$1 kind present
-    for kind in tables triggers routines events; do
-      is_indexed lacks "$db" $kind || continue
-      present=$(sql_in "$db" "SELECT count(*) FROM information_schema.$kind WHERE ${kind%s}_schema = database()")
-      if [ "$present" = 0 ]; then continue; fi
-      if keeps_present "$db" $kind; then
-        echo "warning: The Backup lacks the $kind of $db, so the present ones were kept." >&2
-      elif [ "${DISCARD_EXCLUDED:-}" != true ]; then
-        fail "The Backup may lack $kind of $db, and a restore would drop the present ones." \
-          'Save them, and pass --parameter discardExcluded=true.'
-      fi
-    done
+  local db=$1 kind present
+  for kind in tables triggers routines events; do
+  is_indexed lacks "$db" $kind || continue
+  present=$(sql_in "$db" "SELECT count(*) FROM information_schema.$kind WHERE ${kind%s}_schema = database()")
+  if [ "$present" = 0 ]; then continue; fi
+  if keeps_present "$db" $kind; then
+  echo "warning: The Backup lacks the $kind of $db, so the present ones were kept." >&2
+  elif [ "${DISCARD_EXCLUDED:-}" != true ]; then
+  fail "The Backup may lack $kind of $db, and a restore would drop the present ones." \
+  'Save them, and pass --parameter discardExcluded=true.'
+  fi
+  done
   }
 
   check_packet() {
-    local needed limit
-    needed=$(packet_needed)
-    limit=$(sql 'SELECT @@global.max_allowed_packet')
-    if [ "$needed" -le "$limit" ]; then return 0; fi
-    sql "SET GLOBAL max_allowed_packet = $limit" 2>error ||
-      fail "A row of the dump exceeds the server's max_allowed_packet." \
-        "Restore as root, or have root run: SET GLOBAL max_allowed_packet = $needed"
+  local needed limit
+  needed=$(packet_needed)
+  limit=$(sql 'SELECT @@global.max_allowed_packet')
+  if [ "$needed" -le "$limit" ]; then return 0; fi
+  sql "SET GLOBAL max_allowed_packet = $limit" 2>error ||
+  fail "A row of the dump exceeds the server's max_allowed_packet." \
+  "Restore as root, or have root run: SET GLOBAL max_allowed_packet = $needed"
   }
 
   check_definers() {
-    local db=$1 own_account=$2 definer missing=''
-    indexed definer >definers
-    while read -r definer; do
-      if [ "$definer" = "$own_account" ]; then continue; fi
-      sql_in "$db" "CREATE DEFINER=$definer VIEW $PROBE AS SELECT 1; SHOW WARNINGS; DROP VIEW $PROBE" >warnings 2>error ||
-        explain "The user $DB_USER cannot create the objects of $definer"
-      if grep -qw 1449 warnings && ! is_indexed orphan "${definer//\`/}"; then missing+=", $definer"; fi
-    done <definers
-    if [ -n "$missing" ]; then
-      fail "The server lacks accounts that the Backup's objects run as." \
-        "Run CREATE USER for ${missing#, }, and grant the privileges that they had."
-    fi
+  local db=$1 own_account=$2 definer missing=''
+  indexed definer >definers
+  while read -r definer; do
+  if [ "$definer" = "$own_account" ]; then continue; fi
+  sql_in "$db" "CREATE DEFINER=$definer VIEW $PROBE AS SELECT 1; SHOW WARNINGS; DROP VIEW $PROBE" >warnings 2>error ||
+  explain "The user $DB_USER cannot create the objects of $definer"
+  if grep -qw 1449 warnings && ! is_indexed orphan "${definer//\`/}"; then missing+=", $definer"; fi
+  done <definers
+  if [ -n "$missing" ]; then
+  fail "The server lacks accounts that the Backup's objects run as." \
+  "Run CREATE USER for ${missing#, }, and grant the privileges that they had."
+  fi
   }
 
   check_programs() {
-    local db=$1 kinds kind trial
-    kinds=$(indexed kind "$db")
-    for kind in $kinds; do
-      case $kind in
-        TRIGGER) trial="CREATE TABLE $PROBE (i int PRIMARY KEY);
-          CREATE TRIGGER $PROBE AFTER INSERT ON $PROBE FOR EACH ROW DO 0; DROP TABLE $PROBE" ;;
-        FUNCTION) trial="CREATE FUNCTION $PROBE() RETURNS int NO SQL RETURN 0;
-          DROP FUNCTION $PROBE; DROP FUNCTION IF EXISTS $PROBE" ;;
-        *) trial="DROP $kind IF EXISTS $PROBE" ;;
-      esac
-      sql_in "$db" "$trial" 2>error || explain "The user $DB_USER cannot create the ${kind,,}s of $db"
-    done
+  local db=$1 kinds kind trial
+  kinds=$(indexed kind "$db")
+  for kind in $kinds; do
+  case $kind in
+  TRIGGER) trial="CREATE TABLE $PROBE (i int PRIMARY KEY);
+  CREATE TRIGGER $PROBE AFTER INSERT ON $PROBE FOR EACH ROW DO 0; DROP TABLE $PROBE" ;;
+  FUNCTION) trial="CREATE FUNCTION $PROBE() RETURNS int NO SQL RETURN 0;
+  DROP FUNCTION $PROBE; DROP FUNCTION IF EXISTS $PROBE" ;;
+  *) trial="DROP $kind IF EXISTS $PROBE" ;;
+  esac
+  sql_in "$db" "$trial" 2>error || explain "The user $DB_USER cannot create the ${kind,,}s of $db"
+  done
   }
 mysql/connect.sh: |
   . "${0%/*}/../shared/connection.sh"
 
   set_host() {
-    local host=$1 port=${2:-3306}
-    server=(--protocol=tcp --host="$host" --port="$port" --user="${DB_USER:-}")
-    case $FORMAT:${DB_CA_FILE:+verified} in
-      mariadb:verified) server+=(--ssl-ca="$DB_CA_FILE" --ssl-verify-server-cert) ;;
-      mariadb:) server+=(--ssl --skip-ssl-verify-server-cert) ;;
-      mysql:verified) server+=(--ssl-ca="$DB_CA_FILE" --ssl-mode=VERIFY_CA) ;;
-    esac
+  local host=$1 port=${2:-3306}
+  server=(--protocol=tcp --host="$host" --port="$port" --user="${DB_USER:-}")
+  case $FORMAT:${DB_CA_FILE:+verified} in
+  mariadb:verified) server+=(--ssl-ca="$DB_CA_FILE" --ssl-verify-server-cert) ;;
+  mariadb:) server+=(--ssl --skip-ssl-verify-server-cert) ;;
+  mysql:verified) server+=(--ssl-ca="$DB_CA_FILE" --ssl-mode=VERIFY_CA) ;;
+  esac
   }
 
   is_primary_at() (
-    local host=$1 port=$2
-    set_host "$host" "$port"
-    [[ $(any_client <<<'SELECT @@read_only') =~ ^(0|OFF)$ && -z $(any_client <<<'SHOW REPLICA STATUS') ]]
+  local host=$1 port=$2
+  set_host "$host" "$port"
+  [[ $(any_client <<<'SELECT @@read_only') =~ ^(0|OFF)$ && -z $(any_client <<<'SHOW REPLICA STATUS') ]]
   )
 
   try_other_names() {
-    local name
-    [[ $FORMAT == mariadb && -n ${DB_CA_FILE:-} && $DB_HOST == *.*.svc ]] || return 1
-    for name in "$DB_HOST.cluster.local" "${DB_HOST%.svc}" "${DB_HOST%.*.svc}"; do
-      set_host "$name" "${DB_PORT:-}"
-      if choose_server 2>other-error; then return 0; fi
-      if grep -q '^ERROR 1045' other-error; then cp other-error error; fi
-    done
-    return 1
+  local name
+  [[ $FORMAT == mariadb && -n ${DB_CA_FILE:-} && $DB_HOST == *.*.svc ]] || return 1
+  for name in "$DB_HOST.cluster.local" "${DB_HOST%.svc}" "${DB_HOST%.*.svc}"; do
+  set_host "$name" "${DB_PORT:-}"
+  if choose_server 2>other-error; then return 0; fi
+  if grep -q '^ERROR 1045' other-error; then cp other-error error; fi
+  done
+  return 1
   }
 
   fail_to_connect() {
-    local name=''
-    if [ -n "${DB_CA_FILE:-}" ] && grep -q '^ERROR 2026' error; then
-      if [ "$FORMAT" = mariadb ]; then name=" for the name $DB_HOST"; fi
-      fail "$(cause). The Secret has ca.crt, so the server needs TLS with a certificate from that CA$name." \
-        'Correct one of them'
-    fi
-    if grep -q '^ERROR 1045' error; then fail "$(cause). $(login_advice)"; fi
-    fail "$(cause)"
+  local name=''
+  if [ -n "${DB_CA_FILE:-}" ] && grep -q '^ERROR 2026' error; then
+  if [ "$FORMAT" = mariadb ]; then name=" for the name $DB_HOST"; fi
+  fail "$(cause). The Secret has ca.crt, so the server needs TLS with a certificate from that CA$name." \
+  'Correct one of them'
+  fi
+  if grep -q '^ERROR 1045' error; then fail "$(cause). $(login_advice)"; fi
+  fail "$(cause)"
   }
 
   probe_at() { # HOST PORT
-    set_host "$1" "$2"
-    any_client --connect-timeout=5
+  set_host "$1" "$2"
+  any_client --connect-timeout=5
   }
 
   connect() {
-    await_address probe_at "${DB_HOST:-}" "${DB_PORT:-}"
-    find_primary_pod is_primary_at || true
-    set_host "${DB_HOST:-}" "${DB_PORT:-}"
-    if ! choose_server 2>error; then
-      grep -q '^ERROR 2026' error || fail_to_connect
-      try_other_names || fail_to_connect
-    fi
-    read_account
+  await_address probe_at "${DB_HOST:-}" "${DB_PORT:-}"
+  find_primary_pod is_primary_at || true
+  set_host "${DB_HOST:-}" "${DB_PORT:-}"
+  if ! choose_server 2>error; then
+  grep -q '^ERROR 2026' error || fail_to_connect
+  try_other_names || fail_to_connect
+  fi
+  read_account
   }
 
   replica_status() {
-    local query='SHOW ALL SLAVES STATUS'
-    if [ "$engine" = mysql ]; then query='SHOW REPLICA STATUS'; fi
-    client --column-names --vertical <<<"$query"
+  local query='SHOW ALL SLAVES STATUS'
+  if [ "$engine" = mysql ]; then query='SHOW REPLICA STATUS'; fi
+  client --column-names --vertical <<<"$query"
   }
 mysql/constraints.sh: |
   
   CONSTRAINTS="FROM information_schema.table_constraints WHERE table_schema = database()
-    AND (constraint_type = 'FOREIGN KEY' OR constraint_type = 'CHECK' AND version() NOT LIKE '%MariaDB%')"
+  AND (constraint_type = 'FOREIGN KEY' OR constraint_type = 'CHECK' AND version() NOT LIKE '%MariaDB%')"
 
   print_constraint_drops() {
-    local db=$1
-    sql_in "$db" "SELECT concat('ALTER TABLE ', $(quoted table_name),
-      group_concat(' DROP ', constraint_type, $(quoted constraint_name)), ';') $CONSTRAINTS GROUP BY table_name"
+  local db=$1
+  sql_in "$db" "SELECT concat('ALTER TABLE ', $(quoted table_name),
+  group_concat(' DROP ', constraint_type, $(quoted constraint_name)), ';') $CONSTRAINTS GROUP BY table_name"
   }
 
   print_constraints() {
-    local db=$1 line table keep_keys version='M!100502'
-    local index_line='^  KEY (`([^`]|``)+`)' constraint_line='^  CONSTRAINT `(([^`]|``)+)` (.*)'
-    if [ "$engine" = mysql ]; then version='!'; fi
-    format_rows "$db" 'SHOW CREATE TABLE `%b`;' "SELECT min(table_name) $CONSTRAINTS GROUP BY hex(table_name)" |
-      sql_in "$db" >definitions
-    while IFS= read -r line; do
-      if [[ $line == *$'\tCREATE TABLE '* ]]; then
-        table=${line%%$'\t'*}
-        keep_keys=''
-      elif [[ $line =~ $index_line ]]; then
-        keep_keys+="/*$version RENAME INDEX ${BASH_REMATCH[1]} TO ${BASH_REMATCH[1]}, */ "
-      elif [[ ${line%,} =~ $constraint_line ]]; then
-        print_constraint "$table" "${BASH_REMATCH[1]//\`\`/\`}" "${BASH_REMATCH[3]}" "$keep_keys"
-      fi
-    done <definitions
+  local db=$1 line table keep_keys version='M!100502'
+  local index_line='^  KEY (`([^`]|``)+`)' constraint_line='^  CONSTRAINT `(([^`]|``)+)` (.*)'
+  if [ "$engine" = mysql ]; then version='!'; fi
+  format_rows "$db" 'SHOW CREATE TABLE `%b`;' "SELECT min(table_name) $CONSTRAINTS GROUP BY hex(table_name)" |
+  sql_in "$db" >definitions
+  while IFS= read -r line; do
+  if [[ $line == *$'\tCREATE TABLE '* ]]; then
+  table=${line%%$'\t'*}
+  keep_keys=''
+  elif [[ $line =~ $index_line ]]; then
+  keep_keys+="/*$version RENAME INDEX ${BASH_REMATCH[1]} TO ${BASH_REMATCH[1]}, */ "
+  elif [[ ${line%,} =~ $constraint_line ]]; then
+  print_constraint "$table" "${BASH_REMATCH[1]//\`\`/\`}" "${BASH_REMATCH[3]}" "$keep_keys"
+  fi
+  done <definitions
   }
 
   print_constraint() {
-    local table=$1 name=$2 rule=$3 keep_keys=$4 target add
-    if [[ $engine != mysql && $rule != FOREIGN* ]]; then return 0; fi
-    target=$(identifier "$table")
-    add="ALTER TABLE $target $keep_keys ADD CONSTRAINT $(identifier "$name") $rule"
-    print_dynamic "SELECT if(count(*), NULL, $(literal "$add")) $CONSTRAINTS
-      AND hex(concat(table_name, '.', constraint_name)) = hex($(literal "$table.$name"))"
-    echo "CREATE TABLE $PROBE LIKE $target; ALTER TABLE $PROBE $keep_keys ADD $rule;" \
-      "DROP TABLE $PROBE;" >>rehearsal
+  local table=$1 name=$2 rule=$3 keep_keys=$4 target add
+  if [[ $engine != mysql && $rule != FOREIGN* ]]; then return 0; fi
+  target=$(identifier "$table")
+  add="ALTER TABLE $target $keep_keys ADD CONSTRAINT $(identifier "$name") $rule"
+  print_dynamic "SELECT if(count(*), NULL, $(literal "$add")) $CONSTRAINTS
+  AND hex(concat(table_name, '.', constraint_name)) = hex($(literal "$table.$name"))"
+  echo "CREATE TABLE $PROBE LIKE $target; ALTER TABLE $PROBE $keep_keys ADD $rule;" \
+  "DROP TABLE $PROBE;" >>rehearsal
   }
 mysql/count.awk: |
   
   function end_table() {
-    if (database != "") print rows + 0, database
-    rows = 0
+  if (database != "") print rows + 0, database
+  rows = 0
   }
 
   /^(\(|INSERT INTO )/ {
-    if (rows >= 1000 || in_program || /^INSERT INTO [^']* VALUES *$/) next
-    gsub(/\\./, "")
-    gsub(/'[^']*'?/, "")
-    rows += 1 + gsub(/\),\(/, "")
-    next
+  if (rows >= 1000 || in_program || /^INSERT INTO [^']* VALUES *$/) next
+  gsub(/\\./, "")
+  gsub(/'[^']*'?/, "")
+  rows += 1 + gsub(/\),\(/, "")
+  next
   }
 
   /^DELIMITER ;;?$/ { in_program = ($2 == ";;") }
@@ -1277,17 +1277,17 @@ mysql/count.awk: |
 
   /^-- Dumping data for table / { end_table() }
   /^-- Current Database: `/ {
-    end_table()
-    database = substr($0, 23, length($0) - 23)
-    gsub(/``/, "`", database)
+  end_table()
+  database = substr($0, 23, length($0) - 23)
+  gsub(/``/, "`", database)
   }
 
   END { end_table() }
 mysql/count.sh: |
   
   count_rows() { # FILE
-    gzip -d <"$1" | LC_ALL=C grep -a -A 2100 -e '^-- ' -e '^DELIMITER ' | LC_ALL=C cut -b -1100000 |
-      LC_ALL=C awk -f "${0%/*}/../mysql/count.awk"
+  gzip -d <"$1" | LC_ALL=C grep -a -A 2100 -e '^-- ' -e '^DELIMITER ' | LC_ALL=C cut -b -1100000 |
+  LC_ALL=C awk -f "${0%/*}/../mysql/count.awk"
   }
 mysql/databases.sh: |
   
@@ -1299,103 +1299,103 @@ mysql/databases.sh: |
   sees_all() { may SELECT || may 'SHOW DATABASES'; }
 
   select_databases() {
-    local name
-    sql 'SHOW DATABASES' | sed -E '/^(mysql|sys|(information|performance)_schema|lost\+found|#mysql50#.*)$/d' >visible
-    if selects_all; then
-      if [ ! -s visible ] && sees_all; then mark_no_database; fi
-      cp visible selected
-      if ! sees_all; then
-        record uncertain "The user $DB_USER cannot see whether the server has other databases." \
-          "Name those to back up in the Plan's parameter databases, or back up as root."
-      fi
-    else
-      tr , '\n' <<<"$DATABASES" >selected
-      while IFS= read -r name; do
-        grep -qxFe "$name" selected || record excluded "database $name"
-      done <visible
-    fi
-    mapfile -t databases <selected
-    [ ${#databases[@]} != 0 ] || fail "The server has no database that the user $DB_USER can see"
+  local name
+  sql 'SHOW DATABASES' | sed -E '/^(mysql|sys|(information|performance)_schema|lost\+found|#mysql50#.*)$/d' >visible
+  if selects_all; then
+  if [ ! -s visible ] && sees_all; then mark_no_database; fi
+  cp visible selected
+  if ! sees_all; then
+  record uncertain "The user $DB_USER cannot see whether the server has other databases." \
+  "Name those to back up in the Plan's parameter databases, or back up as root."
+  fi
+  else
+  tr , '\n' <<<"$DATABASES" >selected
+  while IFS= read -r name; do
+  grep -qxFe "$name" selected || record excluded "database $name"
+  done <visible
+  fi
+  mapfile -t databases <selected
+  [ ${#databases[@]} != 0 ] || fail "The server has no database that the user $DB_USER can see"
   }
 
   size_of() { sql_in "$1" "SELECT coalesce(sum(data_length + index_length), 0) $TABLES"; }
 
   skip_unreadable() {
-    local db=$1
-    if grep -q '^ERROR 1049' error; then
-      if ! selects_all; then record missing "The server has no database $db. $ABSENCE_ADVICE"; fi
-      absent+=("$db")
-      return
-    fi
-    if ! selects_all || ! grep -q '^ERROR 1044' error; then
-      fail "$(cause). The user $DB_USER sees the databases $(paste -sd, visible | cut -c -200)"
-    fi
-    record missing "The user $DB_USER cannot read the database $db." \
-      "Back up as root, or name those to back up in the Plan's parameter databases."
+  local db=$1
+  if grep -q '^ERROR 1049' error; then
+  if ! selects_all; then record missing "The server has no database $db. $ABSENCE_ADVICE"; fi
+  absent+=("$db")
+  return
+  fi
+  if ! selects_all || ! grep -q '^ERROR 1044' error; then
+  fail "$(cause). The user $DB_USER sees the databases $(paste -sd, visible | cut -c -200)"
+  fi
+  record missing "The user $DB_USER cannot read the database $db." \
+  "Back up as root, or name those to back up in the Plan's parameter databases."
   }
 
   fail_without_database() {
-    [ ${#absent[@]} = ${#databases[@]} ] || fail "The user $DB_USER cannot read any database"
-    mark_no_database
-    fail "The server has no database ${absent[0]}. $ABSENCE_ADVICE"
+  [ ${#absent[@]} = ${#databases[@]} ] || fail "The user $DB_USER cannot read any database"
+  mark_no_database
+  fail "The server has no database ${absent[0]}. $ABSENCE_ADVICE"
   }
 
   require_whole() {
-    local db=$1
-    is_half_restored "$db" || return 0
-    [ -n "${IS_UNDO_BACKUP:-}" ] || fail "A restore of $db is running or was interrupted." \
-      "Let it finish, run it again, or put the old data back with: $(put_back_command "$db")"
-    record missing "The database $db was half restored. This Backup has only its loaded tables, with the writes since."
+  local db=$1
+  is_half_restored "$db" || return 0
+  [ -n "${IS_UNDO_BACKUP:-}" ] || fail "A restore of $db is running or was interrupted." \
+  "Let it finish, run it again, or put the old data back with: $(put_back_command "$db")"
+  record missing "The database $db was half restored. This Backup has only its loaded tables, with the writes since."
   }
 mysql/dropped.sh: |
   
   list_columns() {
-    local db
-    for db in "$@"; do
-      echo "USE $(identifier "$db");"
-      echo "SELECT ordinal_position, substring_index(column_type, ' ', 1), table_schema, table_name, column_name
-        FROM information_schema.columns WHERE table_schema = database() AND NOT $IS_OWN
-          AND table_name NOT IN (SELECT table_name $TABLES AND table_type IN ('VIEW', 'SEQUENCE'));"
-    done | sql | sed 's/`/``/g; s/\t/ /; s/\t/ `/; s/\t/`.`/g; s/$/`/'
+  local db
+  for db in "$@"; do
+  echo "USE $(identifier "$db");"
+  echo "SELECT ordinal_position, substring_index(column_type, ' ', 1), table_schema, table_name, column_name
+  FROM information_schema.columns WHERE table_schema = database() AND NOT $IS_OWN
+  AND table_name NOT IN (SELECT table_name $TABLES AND table_type IN ('VIEW', 'SEQUENCE'));"
+  done | sql | sed 's/`/``/g; s/\t/ /; s/\t/ `/; s/\t/`.`/g; s/$/`/'
   }
 
   list_dumped_columns() {
-    gzip -d <dump.gz | cut -c -4000 | awk '
-      !/^(USE|CREATE TABLE| ) `/ || !match($0, /`([^`]|``)*`/) { next }
-      { name = substr($0, RSTART, RLENGTH) }
-      /^USE/ { db = name }
-      /^CREATE/ { table = name; position = 0 }
-      /^ / {
-        type = substr($0, RSTART + RLENGTH + 1)
-        sub(/ .*|,$/, "", type)
-        print ++position, type, db "." table "." name
-      }'
+  gzip -d <dump.gz | cut -c -4000 | awk '
+  !/^(USE|CREATE TABLE| ) `/ || !match($0, /`([^`]|``)*`/) { next }
+  { name = substr($0, RSTART, RLENGTH) }
+  /^USE/ { db = name }
+  /^CREATE/ { table = name; position = 0 }
+  /^ / {
+  type = substr($0, RSTART + RLENGTH + 1)
+  sub(/ .*|,$/, "", type)
+  print ++position, type, db "." table "." name
+  }'
   }
 
   lines_only_in() { awk 'FILENAME == "-" { seen[$0]; next } !($0 in seen)' - "$1"; }
 
   list_definition_times() {
-    local db
-    [ "$FORMAT" = mariadb ] || return 0
-    for db in "$@"; do
-      echo "USE $(identifier "$db");"
-      echo "SELECT concat(table_schema, '.', table_name), create_time $TABLES AND engine = 'InnoDB';"
-    done | sql
+  local db
+  [ "$FORMAT" = mariadb ] || return 0
+  for db in "$@"; do
+  echo "USE $(identifier "$db");"
+  echo "SELECT concat(table_schema, '.', table_name), create_time $TABLES AND engine = 'InnoDB';"
+  done | sql
   }
 
   remember_columns() {
-    list_definition_times "$@" >definition-times
-    list_columns "$@" >columns
+  list_definition_times "$@" >definition-times
+  list_columns "$@" >columns
   }
 
   find_altered_tables() {
-    list_definition_times "$@" |
-      awk -F '\t' 'FILENAME != "-" { old[$1] = $2; next } $1 in old && old[$1] != $2 { print $1 }' definition-times -
+  list_definition_times "$@" |
+  awk -F '\t' 'FILENAME != "-" { old[$1] = $2; next } $1 in old && old[$1] != $2 { print $1 }' definition-times -
   }
 
   find_dropped_column() {
-    list_columns "$@" | lines_only_in columns >dropped
-    if [ -s dropped ]; then list_dumped_columns | lines_only_in dropped | sed -n 1p | cut -d ' ' -f 3-; fi
+  list_columns "$@" | lines_only_in columns >dropped
+  if [ -s dropped ]; then list_dumped_columns | lines_only_in dropped | sed -n 1p | cut -d ' ' -f 3-; fi
   }
 mysql/dump.sh: |
   . "${0%/*}/../shared/contents.sh"
@@ -1418,16 +1418,16 @@ mysql/dump.sh: |
   dump_flags=()
   total=0
   for db in "${databases[@]}"; do
-    if ! size=$(size_of "$db" 2>error); then
-      skip_unreadable "$db"
-      continue
-    fi
-    require_whole "$db"
-    check_gaps "$db"
-    record databases "$db"
-    add_facts size <<<"$size"$'\t'"$db"
-    readable+=("$db")
-    total=$((total + size))
+  if ! size=$(size_of "$db" 2>error); then
+  skip_unreadable "$db"
+  continue
+  fi
+  require_whole "$db"
+  check_gaps "$db"
+  record databases "$db"
+  add_facts size <<<"$size"$'\t'"$db"
+  readable+=("$db")
+  total=$((total + size))
   done
   [ ${#readable[@]} != 0 ] || fail_without_database
   describe_skipped "${readable[@]}"
@@ -1452,493 +1452,493 @@ mysql/export.sh: |
   if [ "$FORMAT" = mariadb ]; then DUMP_PROGRAM=mariadb-dump; fi
 
   add_facts() {
-    local kind=$1
-    sed "s/^/-- minutehand $kind /" >>facts
+  local kind=$1
+  sed "s/^/-- minutehand $kind /" >>facts
   }
 
   describe_server() {
-    add_facts account <<<"$account"
-    add_facts grant <grants
-    sql 'SHOW GLOBAL VARIABLES' | only_load_settings | add_facts setting
+  add_facts account <<<"$account"
+  add_facts grant <grants
+  sql 'SHOW GLOBAL VARIABLES' | only_load_settings | add_facts setting
   }
 
   describe_lack() {
-    local db=$1 kind=$2
-    add_facts lacks <<<"$db"$'\t'"$kind"
+  local db=$1 kind=$2
+  add_facts lacks <<<"$db"$'\t'"$kind"
   }
 
   describe_skipped() {
-    local db kind
-    for db in "$@"; do
-      for kind in routines events; do
-        if [[ " ${dump_flags[*]} " == *" --skip-$kind "* ]]; then describe_lack "$db" "$kind"; fi
-      done
-    done
+  local db kind
+  for db in "$@"; do
+  for kind in routines events; do
+  if [[ " ${dump_flags[*]} " == *" --skip-$kind "* ]]; then describe_lack "$db" "$kind"; fi
+  done
+  done
   }
 
   describe_orphans() {
-    local kind
-    for kind in views triggers routines events; do
-      echo "SELECT DISTINCT definer FROM information_schema.$kind
-        WHERE hex(definer) NOT IN (SELECT hex(concat(user, '@', host)) FROM mysql.user);"
-    done | sql 2>error | add_facts orphan || true
+  local kind
+  for kind in views triggers routines events; do
+  echo "SELECT DISTINCT definer FROM information_schema.$kind
+  WHERE hex(definer) NOT IN (SELECT hex(concat(user, '@', host)) FROM mysql.user);"
+  done | sql 2>error | add_facts orphan || true
   }
 
   dump_missed() {
-    local errors=$2
-    [[ $errors == *'(1242)'* ]]
+  local errors=$2
+  [[ $errors == *'(1242)'* ]]
   }
 
   follow_dump() {
-    local line
-    while IFS= read -r line; do
-      printf '%s\n' "${line/SQL_MODE=\'NO_AUTO_VALUE_ON_ZERO/SQL_MODE=\'ALLOW_INVALID_DATES,NO_AUTO_VALUE_ON_ZERO}"
-      if [[ $line == '-- Current Database: '* ]]; then break; fi
-    done
-    after_snapshot
-    cat && wait
+  local line
+  while IFS= read -r line; do
+  printf '%s\n' "${line/SQL_MODE=\'NO_AUTO_VALUE_ON_ZERO/SQL_MODE=\'ALLOW_INVALID_DATES,NO_AUTO_VALUE_ON_ZERO}"
+  if [[ $line == '-- Current Database: '* ]]; then break; fi
+  done
+  after_snapshot
+  cat && wait
   }
 
   dump_to_file() {
-    local status=0
-    before_snapshot
-    { cat facts && "$DUMP_PROGRAM" "$@" | follow_dump; } | gzip -1 >dump.gz || status=$?
-    wait
-    return $status
+  local status=0
+  before_snapshot
+  { cat facts && "$DUMP_PROGRAM" "$@" | follow_dump; } | gzip -1 >dump.gz || status=$?
+  wait
+  return $status
   }
 
   edit_dump() {
-    drain dump.gz | each_line "$@" | gzip -1 >edited.gz
-    mv edited.gz dump.gz
+  drain dump.gz | each_line "$@" | gzip -1 >edited.gz
+  mv edited.gz dump.gz
   }
 
   report_rounding() {
-    local tables text
-    tables=$(tr -d '`' <unsteady | paste -sd ' ' | cut -c -200)
-    text="FLOAT values of $tables may be rounded to six digits, because the backup could not read them at a quiet moment."
-    record uncertain "$text" "Take another backup, or grant LOCK TABLES to the user $DB_USER."
-    echo "SELECT $(literal "warning: $text");" | gzip >>dump.gz
+  local tables text
+  tables=$(tr -d '`' <unsteady | paste -sd ' ' | cut -c -200)
+  text="FLOAT values of $tables may be rounded to six digits, because the backup could not read them at a quiet moment."
+  record uncertain "$text" "Take another backup, or grant LOCK TABLES to the user $DB_USER."
+  echo "SELECT $(literal "warning: $text");" | gzip >>dump.gz
   }
 
   print_dump() {
-    local attempt dropped altered options=("${server[@]}" "${COMMON_OPTIONS[@]}")
-    options+=(--where="$(server_check)")
-    options+=(--single-transaction --routines --events --no-tablespaces)
-    if [ "$FORMAT" != mariadb ]; then options+=(--set-gtid-purged=OFF --column-statistics=0); fi
-    options+=("${dump_flags[@]}" --skip-add-locks --add-drop-database)
-    : >to-lock
-    for attempt in 1 2 3; do
-      remember_columns "$@"
-      print_float_queries "$@" >float-queries
-      until_reached dump_missed dump_to_file "${options[@]}" --databases -- "$@"
-      dropped=$(find_dropped_column "$@")
-      altered=$(find_altered_tables "$@")
-      correct_floats
-      if [[ ! -s unsteady && (-z $dropped$altered || $attempt != 1) ]]; then break; fi
-    done
-    if [ -n "$dropped" ]; then
-      record uncertain "The data of $dropped may be missing, because it was dropped or changed during the dump." \
-        'Take another backup.'
-    elif [ -n "$altered" ]; then
-      record unchecked "The table ${altered%%$'\n'*} was altered during the dump," \
-        'so a new column may have only its default.'
-    fi
-    if is_countable dump.gz; then record_tallies count_rows dump.gz; fi
-    keep_computed_values "$@"
-    if [ -s unsteady ]; then report_rounding; fi
-    drain dump.gz
+  local attempt dropped altered options=("${server[@]}" "${COMMON_OPTIONS[@]}")
+  options+=(--where="$(server_check)")
+  options+=(--single-transaction --routines --events --no-tablespaces)
+  if [ "$FORMAT" != mariadb ]; then options+=(--set-gtid-purged=OFF --column-statistics=0); fi
+  options+=("${dump_flags[@]}" --skip-add-locks --add-drop-database)
+  : >to-lock
+  for attempt in 1 2 3; do
+  remember_columns "$@"
+  print_float_queries "$@" >float-queries
+  until_reached dump_missed dump_to_file "${options[@]}" --databases -- "$@"
+  dropped=$(find_dropped_column "$@")
+  altered=$(find_altered_tables "$@")
+  correct_floats
+  if [[ ! -s unsteady && (-z $dropped$altered || $attempt != 1) ]]; then break; fi
+  done
+  if [ -n "$dropped" ]; then
+  record uncertain "The data of $dropped may be missing, because it was dropped or changed during the dump." \
+  'Take another backup.'
+  elif [ -n "$altered" ]; then
+  record unchecked "The table ${altered%%$'\n'*} was altered during the dump," \
+  'so a new column may have only its default.'
+  fi
+  if is_countable dump.gz; then record_tallies count_rows dump.gz; fi
+  keep_computed_values "$@"
+  if [ -s unsteady ]; then report_rounding; fi
+  drain dump.gz
   }
 mysql/floats.awk: |
   
   BEGIN {
-    FS = OFS = ","
-    while ((getline line <"steady") > 0 && split(line, entry, "\t")) {
-      sources[entry[3]] = "gzip -d <before/" entry[1]
-      masks[entry[3]] = entry[2]
-    }
+  FS = OFS = ","
+  while ((getline line <"steady") > 0 && split(line, entry, "\t")) {
+  sources[entry[3]] = "gzip -d <before/" entry[1]
+  masks[entry[3]] = entry[2]
+  }
   }
 
   function next_correction() { if ((source | getline correction) > 0) split(correction, wanted, "\t") }
 
   function end_table() {
-    if (source == "") return
-    if (differs || wanted[1] != "end" || wanted[2] != row) print corrected >>"unsteady"
-    while ((source | getline correction) > 0) continue
-    close(source)
-    source = ""
+  if (source == "") return
+  if (differs || wanted[1] != "end" || wanted[2] != row) print corrected >>"unsteady"
+  while ((source | getline correction) > 0) continue
+  close(source)
+  source = ""
   }
 
   function start_row() {
-    column = place = 0
-    is_wanted = (++row == wanted[1])
-    if (!is_wanted) return
-    split(correction, values, "\t")
-    next_correction()
+  column = place = 0
+  is_wanted = (++row == wanted[1])
+  if (!is_wanted) return
+  split(correction, values, "\t")
+  next_correction()
   }
 
   function correct_part(i, rounded, exact) {
-    match($i, /[^();]+/)
-    if (substr($i, RSTART, RLENGTH) + 0 != rounded + 0) differs = 1
-    else $i = substr($i, 1, RSTART - 1) sprintf("%.9g", exact) substr($i, RSTART + RLENGTH)
+  match($i, /[^();]+/)
+  if (substr($i, RSTART, RLENGTH) + 0 != rounded + 0) differs = 1
+  else $i = substr($i, 1, RSTART - 1) sprintf("%.9g", exact) substr($i, RSTART + RLENGTH)
   }
 
   table != corrected {
-    end_table()
-    corrected = table
-    if (table in sources) {
-      source = sources[table]
-      delete sources[table]
-      mask = masks[table]
-      row = differs = 0
-      next_correction()
-    }
+  end_table()
+  corrected = table
+  if (table in sources) {
+  source = sources[table]
+  delete sources[table]
+  mask = masks[table]
+  row = differs = 0
+  next_correction()
+  }
   }
   source == "" || !is_row { print; next }
 
   {
-    if (start = insert_length()) {
-      printf "%s", substr($0, 1, start)
-      $0 = substr($0, start + 1)
-    }
-    for (i = 1; i <= NF; i++) {
-      if (!in_string && $i ~ /^\(/) start_row()
-      if (!in_string && is_wanted && substr(mask, ++column, 1) == 1 && values[(place += 2) + 1] != "NULL") {
-        correct_part(i, values[place], values[place + 1])
-      } else if (index($i, "'")) {
-        bare = $i
-        gsub(/\\./, "", bare)
-        in_string = (in_string + gsub(/'/, "", bare)) % 2
-      }
-    }
-    print
+  if (start = insert_length()) {
+  printf "%s", substr($0, 1, start)
+  $0 = substr($0, start + 1)
+  }
+  for (i = 1; i <= NF; i++) {
+  if (!in_string && $i ~ /^\(/) start_row()
+  if (!in_string && is_wanted && substr(mask, ++column, 1) == 1 && values[(place += 2) + 1] != "NULL") {
+  correct_part(i, values[place], values[place + 1])
+  } else if (index($i, "'")) {
+  bare = $i
+  gsub(/\\./, "", bare)
+  in_string = (in_string + gsub(/'/, "", bare)) % 2
+  }
+  }
+  print
   }
 
   END {
-    end_table()
-    for (table in sources) print table >>"unsteady"
+  end_table()
+  for (table in sources) print table >>"unsteady"
   }
 mysql/floats.sh: |
   
   MAX_LOCKS=20
   HAS_DUMPED_ROWS="table_type <> 'VIEW' AND NOT $IS_OWN
-    AND upper(engine) NOT IN ('MRG_MYISAM', 'FEDERATED', 'CONNECT', 'OQGRAPH', 'SPIDER', 'VP', 'S3')"
+  AND upper(engine) NOT IN ('MRG_MYISAM', 'FEDERATED', 'CONNECT', 'OQGRAPH', 'SPIDER', 'VP', 'S3')"
 
   print_float_queries() {
-    local db history='' name table reloaded
-    local is_float="data_type = 'float' AND numeric_scale IS NULL AND coalesce(generation_expression, '') = ''"
-    name=$(quoted column_name)
-    reloaded="'/*!80017 cast( */ /*M!100405 cast( */ concat(', $name, ') /*!80017 AS float) */ /*M!100405 AS float) */'"
-    if [[ ${dump_flags[*]} == --dump-history* && ${dump_flags[*]} != *skip-dump-history* ]]; then
-      history=' FOR SYSTEM_TIME ALL'
-    fi
-    for db in "$@"; do
-      table="concat($(literal "$(identifier "$db")."), $(quoted table_name))"
-      sql_in "$db" "SELECT concat('SELECT ''#'', ''', mask, ''', ', quote($table), '; SELECT ', pairs, ', 0 AND ', others,
-          ' FROM ', $table, if(table_type = 'SYSTEM VERSIONED', '$history', ''), ';')
-        FROM (SELECT min(table_name) owner,
-            group_concat(if('$FORMAT' = 'mysql' AND generation_expression <> '', NULL, $is_float)
-              ORDER BY ordinal_position SEPARATOR '') mask,
-            group_concat(if($is_float, concat($name, ', nullif(', $name, ' * 1e0, ', $reloaded, ')'), NULL)
-              ORDER BY ordinal_position) pairs,
-            group_concat('isnull(', $name, ')' SEPARATOR ' AND ') others
-          FROM information_schema.columns WHERE table_schema = database() GROUP BY hex(table_name)) c
-        JOIN (SELECT table_name, table_type $TABLES AND $HAS_DUMPED_ROWS) t ON hex(owner) = hex(table_name)
-        WHERE pairs IS NOT NULL"
-    done
+  local db history='' name table reloaded
+  local is_float="data_type = 'float' AND numeric_scale IS NULL AND coalesce(generation_expression, '') = ''"
+  name=$(quoted column_name)
+  reloaded="'/*!80017 cast( */ /*M!100405 cast( */ concat(', $name, ') /*!80017 AS float) */ /*M!100405 AS float) */'"
+  if [[ ${dump_flags[*]} == --dump-history* && ${dump_flags[*]} != *skip-dump-history* ]]; then
+  history=' FOR SYSTEM_TIME ALL'
+  fi
+  for db in "$@"; do
+  table="concat($(literal "$(identifier "$db")."), $(quoted table_name))"
+  sql_in "$db" "SELECT concat('SELECT ''#'', ''', mask, ''', ', quote($table), '; SELECT ', pairs, ', 0 AND ', others,
+  ' FROM ', $table, if(table_type = 'SYSTEM VERSIONED', '$history', ''), ';')
+  FROM (SELECT min(table_name) owner,
+  group_concat(if('$FORMAT' = 'mysql' AND generation_expression <> '', NULL, $is_float)
+  ORDER BY ordinal_position SEPARATOR '') mask,
+  group_concat(if($is_float, concat($name, ', nullif(', $name, ' * 1e0, ', $reloaded, ')'), NULL)
+  ORDER BY ordinal_position) pairs,
+  group_concat('isnull(', $name, ')' SEPARATOR ' AND ') others
+  FROM information_schema.columns WHERE table_schema = database() GROUP BY hex(table_name)) c
+  JOIN (SELECT table_name, table_type $TABLES AND $HAS_DUMPED_ROWS) t ON hex(owner) = hex(table_name)
+  WHERE pairs IS NOT NULL"
+  done
   }
 
   store_floats() { # DIRECTORY
-    awk -F '\t' -v OFS='\t' -v to="$1" '
-      function end_table() {
-        if (!kept) return
-        print "end", row | file
-        if (close(file)) exit 1
-        print tables, mask, name >(to "/index")
-      }
-      $1 == "#" { end_table(); mask = $2; name = $3; file = "gzip -1 >" to "/" ++tables; row = kept = 0; next }
-      { row++; for (i = 2; i < NF; i += 2) if ($i != "NULL") { kept = 1; print row, $0 | file; next } }
-      END { end_table() }'
+  awk -F '\t' -v OFS='\t' -v to="$1" '
+  function end_table() {
+  if (!kept) return
+  print "end", row | file
+  if (close(file)) exit 1
+  print tables, mask, name >(to "/index")
+  }
+  $1 == "#" { end_table(); mask = $2; name = $3; file = "gzip -1 >" to "/" ++tables; row = kept = 0; next }
+  { row++; for (i = 2; i < NF; i += 2) if ($i != "NULL") { kept = 1; print row, $0 | file; next } }
+  END { end_table() }'
   }
 
   read_floats() { # DIRECTORY
-    mkdir "$1" && : >"$1/index" && mkfifo "$1/ready"
-    {
-      { snapshot_start && echo 'SELECT 1;' && cat float-queries; } | client --raw --quick --unbuffered 2>"$1/error" | {
-        read -r _
-        echo >"$1/ready"
-        store_floats "$1"
-      } || : >"$1/failed"
-    } >/dev/null &
-    read -r _ <"$1/ready"
+  mkdir "$1" && : >"$1/index" && mkfifo "$1/ready"
+  {
+  { snapshot_start && echo 'SELECT 1;' && cat float-queries; } | client --raw --quick --unbuffered 2>"$1/error" | {
+  read -r _
+  echo >"$1/ready"
+  store_floats "$1"
+  } || : >"$1/failed"
+  } >/dev/null &
+  read -r _ <"$1/ready"
   }
 
   lock_tables() {
-    local table
-    while IFS= read -r table; do
-      rm -f locked && mkfifo locked
-      {
-        echo "SET autocommit = 0, lock_wait_timeout = 1, innodb_lock_wait_timeout = 1, wait_timeout = 3;
-          LOCK TABLES $table READ; SELECT 1;"
-        for _ in {1..300}; do if [ ! -e released ]; then sleep 0.01; fi; done
-      } | client --unbuffered >locked 2>/dev/null &
-      read -r _ <locked || true
-    done <to-lock
+  local table
+  while IFS= read -r table; do
+  rm -f locked && mkfifo locked
+  {
+  echo "SET autocommit = 0, lock_wait_timeout = 1, innodb_lock_wait_timeout = 1, wait_timeout = 3;
+  LOCK TABLES $table READ; SELECT 1;"
+  for _ in {1..300}; do if [ ! -e released ]; then sleep 0.01; fi; done
+  } | client --unbuffered >locked 2>/dev/null &
+  read -r _ <locked || true
+  done <to-lock
   }
 
   before_snapshot() {
-    [ -s float-queries ] || return 0
-    rm -rf before after released
-    lock_tables
-    read_floats before
+  [ -s float-queries ] || return 0
+  rm -rf before after released
+  lock_tables
+  read_floats before
   }
 
   after_snapshot() {
-    [ -s float-queries ] || return 0
-    read_floats after
-    : >released
+  [ -s float-queries ] || return 0
+  read_floats after
+  : >released
   }
 
   correct_floats() {
-    local number mask table
-    : >unsteady
-    [ -s float-queries ] || return 0
-    if [[ -e before/failed || -e after/failed ]]; then
-      sed -nE "s/^SELECT '#', '[01]+', '(.*)'; SELECT .*/\1/p" float-queries >unsteady
-      cat {before,after}/error >&2
-      return
-    fi
-    sort -nu {before,after}/index >rounded
-    while IFS=$'\t' read -r number mask table; do
-      if [[ -f before/$number && -f after/$number && $(md5sum <"before/$number") == "$(md5sum <"after/$number")" ]]; then
-        printf '%s\t%s\t%s\n' "$number" "$mask" "$table"
-      else
-        printf '%s\n' "$table" >>unsteady
-      fi
-    done <rounded >steady
-    if [ -s steady ]; then edit_dump -f "${0%/*}/../mysql/floats.awk"; fi
-    cut -f 3 rounded | cat unsteady to-lock - | awk -v most=$MAX_LOCKS '!seen[$0]++ && ++count <= most' >locks
-    mv locks to-lock
+  local number mask table
+  : >unsteady
+  [ -s float-queries ] || return 0
+  if [[ -e before/failed || -e after/failed ]]; then
+  sed -nE "s/^SELECT '#', '[01]+', '(.*)'; SELECT .*/\1/p" float-queries >unsteady
+  cat {before,after}/error >&2
+  return
+  fi
+  sort -nu {before,after}/index >rounded
+  while IFS=$'\t' read -r number mask table; do
+  if [[ -f before/$number && -f after/$number && $(md5sum <"before/$number") == "$(md5sum <"after/$number")" ]]; then
+  printf '%s\t%s\t%s\n' "$number" "$mask" "$table"
+  else
+  printf '%s\n' "$table" >>unsteady
+  fi
+  done <rounded >steady
+  if [ -s steady ]; then edit_dump -f "${0%/*}/../mysql/floats.awk"; fi
+  cut -f 3 rounded | cat unsteady to-lock - | awk -v most=$MAX_LOCKS '!seen[$0]++ && ++count <= most' >locks
+  mv locks to-lock
   }
 mysql/gaps.sh: |
   
   check_engine() {
-    if [ "$engine" != "$FORMAT" ]; then
-      echo "warning: The server is MySQL, but this class dumps and tests with MariaDB's programs." \
-        'Use the class mysql.' >&2
-    fi
+  if [ "$engine" != "$FORMAT" ]; then
+  echo "warning: The server is MySQL, but this class dumps and tests with MariaDB's programs." \
+  'Use the class mysql.' >&2
+  fi
   }
 
   check_replica() {
-    local lag
-    if ! replica_status >replica 2>error; then
-      guess_replica
-      return
-    fi
-    lag=$(sed -nE 's/^ *Seconds_Behind_(Master|Source): ([0-9]+)$/\2/p' replica | sort -n | tail -n 1)
-    if [ -n "$lag" ]; then record lagSeconds "$lag"; fi
-    if grep -qE '^ *(Slave|Replica)_(IO|SQL)_Running: [^Y]' replica; then
-      record stale 'The server is a replica that has stopped replicating. Repair it, or back up the primary.' \
-        'If it is the primary now, run RESET REPLICA ALL.'
-    elif [ "${lag:-0}" -gt 60 ]; then
-      record stale "The server is a replica that was $lag seconds behind. Let it catch up, or back up the primary."
-    fi
+  local lag
+  if ! replica_status >replica 2>error; then
+  guess_replica
+  return
+  fi
+  lag=$(sed -nE 's/^ *Seconds_Behind_(Master|Source): ([0-9]+)$/\2/p' replica | sort -n | tail -n 1)
+  if [ -n "$lag" ]; then record lagSeconds "$lag"; fi
+  if grep -qE '^ *(Slave|Replica)_(IO|SQL)_Running: [^Y]' replica; then
+  record stale 'The server is a replica that has stopped replicating. Repair it, or back up the primary.' \
+  'If it is the primary now, run RESET REPLICA ALL.'
+  elif [ "${lag:-0}" -gt 60 ]; then
+  record stale "The server is a replica that was $lag seconds behind. Let it catch up, or back up the primary."
+  fi
   }
 
   guess_replica() {
-    local privilege='SLAVE MONITOR'
-    if [ "$engine" = mysql ]; then privilege='REPLICATION CLIENT'; fi
-    local advice="Grant $privilege to the user $DB_USER."
-    sql "SELECT @@read_only /*M! OR @@gtid_slave_pos <> '' */; SHOW GLOBAL STATUS
-      WHERE variable_name IN ('Slave_running', 'Com_change_master', 'Com_change_replication_source')" >replica
-    if grep -qvwE '0|OFF' replica; then
-      record uncertain "The server may be a replica, and its lag cannot be read. $advice"
-    else
-      record unchecked "The state of replication was not read. $advice"
-    fi
+  local privilege='SLAVE MONITOR'
+  if [ "$engine" = mysql ]; then privilege='REPLICATION CLIENT'; fi
+  local advice="Grant $privilege to the user $DB_USER."
+  sql "SELECT @@read_only /*M! OR @@gtid_slave_pos <> '' */; SHOW GLOBAL STATUS
+  WHERE variable_name IN ('Slave_running', 'Com_change_master', 'Com_change_replication_source')" >replica
+  if grep -qvwE '0|OFF' replica; then
+  record uncertain "The server may be a replica, and its lag cannot be read. $advice"
+  else
+  record unchecked "The state of replication was not read. $advice"
+  fi
   }
 
   check_gaps() {
-    local db=$1
-    check_hidden "$db"
-    check_routines "$db"
-    check_history "$db"
-    check_triggers "$db"
-    check_transactions "$db"
-    ignore_own_tables "$db"
+  local db=$1
+  check_hidden "$db"
+  check_routines "$db"
+  check_history "$db"
+  check_triggers "$db"
+  check_transactions "$db"
+  ignore_own_tables "$db"
   }
 
   check_hidden() {
-    local db=$1 pair kind privilege kinds='' privileges=''
-    for pair in tables:SELECT triggers:TRIGGER events:EVENT; do
-      kind=${pair%:*}
-      privilege=${pair#*:}
-      if may "$privilege" "$db"; then continue; fi
-      describe_lack "$db" "$kind"
-      kinds+=", $kind"
-      privileges+=", $privilege"
-      if [ "$kind" = events ]; then dump_flags+=(--skip-events); fi
-    done
-    if [ -n "$kinds" ]; then
-      record uncertain "Any ${kinds#, } of $db may be left out. Grant ${privileges#, } on it to the user $DB_USER."
-    fi
+  local db=$1 pair kind privilege kinds='' privileges=''
+  for pair in tables:SELECT triggers:TRIGGER events:EVENT; do
+  kind=${pair%:*}
+  privilege=${pair#*:}
+  if may "$privilege" "$db"; then continue; fi
+  describe_lack "$db" "$kind"
+  kinds+=", $kind"
+  privileges+=", $privilege"
+  if [ "$kind" = events ]; then dump_flags+=(--skip-events); fi
+  done
+  if [ -n "$kinds" ]; then
+  record uncertain "Any ${kinds#, } of $db may be left out. Grant ${privileges#, } on it to the user $DB_USER."
+  fi
   }
 
   sees_all_routines() {
-    local db=$1
-    may SELECT || may SHOW_ROUTINE || may EXECUTE "$db" || may 'ALTER ROUTINE' "$db" ||
-      sql_in "$db" 'DO (SELECT count(body) FROM mysql.proc)' 2>error
+  local db=$1
+  may SELECT || may SHOW_ROUTINE || may EXECUTE "$db" || may 'ALTER ROUTINE' "$db" ||
+  sql_in "$db" 'DO (SELECT count(body) FROM mysql.proc)' 2>error
   }
 
   check_routines() {
-    local db=$1 unreadable grant='SELECT on mysql.proc'
-    if [ "$engine" = mysql ]; then grant='SHOW_ROUTINE on *.*'; fi
-    unreadable=$(sql_in "$db" 'SELECT min(routine_name) FROM information_schema.routines
-      WHERE routine_schema = database() AND routine_definition IS NULL')
-    if [ "$unreadable" != NULL ]; then
-      dump_flags+=(--skip-routines)
-      record missing "All routines are left out, because the user $DB_USER cannot read $db.$unreadable." \
-        "Back up as root. Or grant it $grant, and restore as root."
-    elif ! sees_all_routines "$db"; then
-      describe_lack "$db" routines
-      record uncertain "Any routines of $db may be left out. Grant $grant to the user $DB_USER."
-    fi
+  local db=$1 unreadable grant='SELECT on mysql.proc'
+  if [ "$engine" = mysql ]; then grant='SHOW_ROUTINE on *.*'; fi
+  unreadable=$(sql_in "$db" 'SELECT min(routine_name) FROM information_schema.routines
+  WHERE routine_schema = database() AND routine_definition IS NULL')
+  if [ "$unreadable" != NULL ]; then
+  dump_flags+=(--skip-routines)
+  record missing "All routines are left out, because the user $DB_USER cannot read $db.$unreadable." \
+  "Back up as root. Or grant it $grant, and restore as root."
+  elif ! sees_all_routines "$db"; then
+  describe_lack "$db" routines
+  record uncertain "Any routines of $db may be left out. Grant $grant to the user $DB_USER."
+  fi
   }
 
   can_dump_history() {
-    local db=$1 count
-    [[ $("$DUMP_PROGRAM" --help) == *--dump-history* ]] || return 1
-    count=$(sql_in "$db" "DO @@system_versioning_insert_history; SELECT count(*) FROM information_schema.columns
-      WHERE table_schema = database() AND generation_expression = 'ROW START' AND data_type = 'bigint'" 2>error)
-    [ "$count" = 0 ]
+  local db=$1 count
+  [[ $("$DUMP_PROGRAM" --help) == *--dump-history* ]] || return 1
+  count=$(sql_in "$db" "DO @@system_versioning_insert_history; SELECT count(*) FROM information_schema.columns
+  WHERE table_schema = database() AND generation_expression = 'ROW START' AND data_type = 'bigint'" 2>error)
+  [ "$count" = 0 ]
   }
 
   check_history() {
-    local db=$1 table
-    table=$(sql_in "$db" "SELECT table_name $TABLES AND table_type = 'SYSTEM VERSIONED' LIMIT 1")
-    if [ -z "$table" ]; then return 0; fi
-    if can_dump_history "$db"; then
-      dump_flags=(--dump-history "${dump_flags[@]}")
-    else
-      dump_flags+=(--loose-skip-dump-history)
-      record missing "The history of system-versioned tables, such as $db.$table, is left out." \
-        'It needs MariaDB 10.11, and versioning by time in all tables.'
-    fi
+  local db=$1 table
+  table=$(sql_in "$db" "SELECT table_name $TABLES AND table_type = 'SYSTEM VERSIONED' LIMIT 1")
+  if [ -z "$table" ]; then return 0; fi
+  if can_dump_history "$db"; then
+  dump_flags=(--dump-history "${dump_flags[@]}")
+  else
+  dump_flags+=(--loose-skip-dump-history)
+  record missing "The history of system-versioned tables, such as $db.$table, is left out." \
+  'It needs MariaDB 10.11, and versioning by time in all tables.'
+  fi
   }
 
   check_triggers() {
-    local db=$1 ordered
-    if [ "$engine" = "$FORMAT" ]; then return 0; fi
-    ordered=$(sql_in "$db" 'SELECT 1 FROM information_schema.triggers
-      WHERE trigger_schema = database() AND action_order > 1')
-    if [ -n "$ordered" ]; then
-      record uncertain "MariaDB's dump program may lose the order of the triggers of $db on MySQL. Use the class mysql."
-    fi
+  local db=$1 ordered
+  if [ "$engine" = "$FORMAT" ]; then return 0; fi
+  ordered=$(sql_in "$db" 'SELECT 1 FROM information_schema.triggers
+  WHERE trigger_schema = database() AND action_order > 1')
+  if [ -n "$ordered" ]; then
+  record uncertain "MariaDB's dump program may lose the order of the triggers of $db on MySQL. Use the class mysql."
+  fi
   }
 
   check_transactions() {
-    local db=$1 table
-    table=$(sql_in "$db" "SELECT concat(table_schema, '.', table_name, ' uses ', engine) $TABLES
-      AND engine IN (SELECT engine FROM information_schema.engines WHERE transactions = 'NO')
-      ORDER BY engine = 'MEMORY' LIMIT 1")
-    local text="$table, so its dump is consistent only if nothing writes to it."
-    case $table in
-      '') ;;
-      *' uses MEMORY') record unchecked "$text" ;;
-      *) echo "warning: $text" >&2 ;;
-    esac
+  local db=$1 table
+  table=$(sql_in "$db" "SELECT concat(table_schema, '.', table_name, ' uses ', engine) $TABLES
+  AND engine IN (SELECT engine FROM information_schema.engines WHERE transactions = 'NO')
+  ORDER BY engine = 'MEMORY' LIMIT 1")
+  local text="$table, so its dump is consistent only if nothing writes to it."
+  case $table in
+  '') ;;
+  *' uses MEMORY') record unchecked "$text" ;;
+  *) echo "warning: $text" >&2 ;;
+  esac
   }
 
   ignore_own_tables() {
-    local db=$1 table
-    sql_in "$db" "SELECT concat(table_schema, '.', table_name) $TABLES AND $IS_OWN" >own-tables
-    while IFS= read -r table; do dump_flags+=(--ignore-table="$table"); done <own-tables
+  local db=$1 table
+  sql_in "$db" "SELECT concat(table_schema, '.', table_name) $TABLES AND $IS_OWN" >own-tables
+  while IFS= read -r table; do dump_flags+=(--ignore-table="$table"); done <own-tables
   }
 mysql/grantees.awk: |
   
   BEGIN {
-    OFS = "\t"
-    NAME = "(`([^`]|``)*`|'[^']*')"
-    ACCOUNT = NAME "(@" NAME ")?"
-    BUILT_IN = "^[`'](root|mysql|mysql\\.[a-z]+|mariadb\\.sys|debian-sys-maint|rdsadmin|)[`']@"
-    while ((getline db <"backed-up") > 0) databases[db]
+  OFS = "\t"
+  NAME = "(`([^`]|``)*`|'[^']*')"
+  ACCOUNT = NAME "(@" NAME ")?"
+  BUILT_IN = "^[`'](root|mysql|mysql\\.[a-z]+|mariadb\\.sys|debian-sys-maint|rdsadmin|)[`']@"
+  while ((getline db <"backed-up") > 0) databases[db]
   }
 
   function take(pattern,   taken) {
-    if (!match(rest, "^(" pattern ")")) return ""
-    taken = substr(rest, 1, RLENGTH)
-    rest = substr(rest, RLENGTH + 1)
-    return taken
+  if (!match(rest, "^(" pattern ")")) return ""
+  taken = substr(rest, 1, RLENGTH)
+  rest = substr(rest, RLENGTH + 1)
+  return taken
   }
 
   function add(kind, text) {
-    if (!seen[kind, account, text]++) lines[account] = lines[account] kind OFS account OFS text "\n"
+  if (!seen[kind, account, text]++) lines[account] = lines[account] kind OFS account OFS text "\n"
   }
 
   function includes(level, db, is_pattern,   i, c, pattern) {
-    level = substr(level, 2, length(level) - 2)
-    gsub(/``/, "`", level)
-    gsub(/\\\\/, "\\", level)
-    if (!is_pattern) return level == db
-    for (i = 1; i <= length(level); i++) {
-      c = substr(level, i, 1)
-      if (c == "%" || c == "_") pattern = pattern (c == "%" ? ".*" : ".")
-      else {
-        if (c == "\\") c = substr(level, ++i, 1)
-        pattern = pattern (index("\\^$.[]|()*+?{}", c) ? "\\" : "") c
-      }
-    }
-    return db ~ ("^" pattern "$")
+  level = substr(level, 2, length(level) - 2)
+  gsub(/``/, "`", level)
+  gsub(/\\\\/, "\\", level)
+  if (!is_pattern) return level == db
+  for (i = 1; i <= length(level); i++) {
+  c = substr(level, i, 1)
+  if (c == "%" || c == "_") pattern = pattern (c == "%" ? ".*" : ".")
+  else {
+  if (c == "\\") c = substr(level, ++i, 1)
+  pattern = pattern (index("\\^$.[]|()*+?{}", c) ? "\\" : "") c
+  }
+  }
+  return db ~ ("^" pattern "$")
   }
 
   function read_user(   clause) {
-    take("CREATE USER ")
-    account = take(ACCOUNT)
-    while (rest != "" && rest !~ /^ (DEFAULT ROLE|REQUIRE|WITH MAX_|PASSWORD EXPIRE|ACCOUNT (UN)?LOCK)/) {
-      clause = clause take(" '[^']*'| [^ ]*|[^ ]+")
-    }
-    if (clause ~ /^( IDENTIFIED WITH '(caching_sha2|mysql_native|sha256)_password')?$/)
-      clause = (clause == "" ? " IDENTIFIED" : clause) " BY ''"
-    if (clause !~ /<secret>/) add("password", clause)
-    if (take(" DEFAULT ROLE ")) default_roles[account] = take("(" ACCOUNT ",?)+")
-    add("options", rest)
+  take("CREATE USER ")
+  account = take(ACCOUNT)
+  while (rest != "" && rest !~ /^ (DEFAULT ROLE|REQUIRE|WITH MAX_|PASSWORD EXPIRE|ACCOUNT (UN)?LOCK)/) {
+  clause = clause take(" '[^']*'| [^ ]*|[^ ]+")
+  }
+  if (clause ~ /^( IDENTIFIED WITH '(caching_sha2|mysql_native|sha256)_password')?$/)
+  clause = (clause == "" ? " IDENTIFIED" : clause) " BY ''"
+  if (clause !~ /<secret>/) add("password", clause)
+  if (take(" DEFAULT ROLE ")) default_roles[account] = take("(" ACCOUNT ",?)+")
+  add("options", rest)
   }
 
   function read_grant(   head, tail, statement, level, is_pattern, db, role) {
-    head = take("(GRANT|REVOKE|SET DEFAULT ROLE) ([^`']|" NAME ")* (TO|FROM|FOR) ")
-    account = take(ACCOUNT)
-    if (account == "") return
-    tail = rest ~ / WITH GRANT OPTION/ ? " WITH GRANT OPTION" : rest ~ / WITH ADMIN OPTION/ ? " WITH ADMIN OPTION" : ""
-    statement = head account tail
-    rest = head
-    if (take("SET DEFAULT ROLE ")) default_roles[account] = take(ACCOUNT)
-    else if (head ~ /^GRANT [`']/) {
-      take("GRANT ")
-      while ((role = take(ACCOUNT)) != "") {
-        memberships[account, role]
-        add("member", role OFS "GRANT " role " TO " account tail)
-        take(",")
-      }
-    } else if (take("GRANT ([^`]|" NAME ")* ON ([A-Z]+ )*") && head !~ /^GRANT PROXY / && (level = take(NAME)) != "") {
-      is_pattern = rest ~ /^\.\* /
-      add(includes(level, "mysql", is_pattern) ? "global" : "privilege", statement)
-      for (db in databases) if (includes(level, db, is_pattern)) holds[db, account]
-    } else if (statement != "GRANT USAGE ON *.* TO " account) {
-      add("global", statement)
-      if (head ~ /^GRANT (.*, )?(ALL PRIVILEGES|SELECT|INSERT|UPDATE|DELETE)[, ]/)
-        for (db in databases) holds[db, account]
-    }
+  head = take("(GRANT|REVOKE|SET DEFAULT ROLE) ([^`']|" NAME ")* (TO|FROM|FOR) ")
+  account = take(ACCOUNT)
+  if (account == "") return
+  tail = rest ~ / WITH GRANT OPTION/ ? " WITH GRANT OPTION" : rest ~ / WITH ADMIN OPTION/ ? " WITH ADMIN OPTION" : ""
+  statement = head account tail
+  rest = head
+  if (take("SET DEFAULT ROLE ")) default_roles[account] = take(ACCOUNT)
+  else if (head ~ /^GRANT [`']/) {
+  take("GRANT ")
+  while ((role = take(ACCOUNT)) != "") {
+  memberships[account, role]
+  add("member", role OFS "GRANT " role " TO " account tail)
+  take(",")
+  }
+  } else if (take("GRANT ([^`]|" NAME ")* ON ([A-Z]+ )*") && head !~ /^GRANT PROXY / && (level = take(NAME)) != "") {
+  is_pattern = rest ~ /^\.\* /
+  add(includes(level, "mysql", is_pattern) ? "global" : "privilege", statement)
+  for (db in databases) if (includes(level, db, is_pattern)) holds[db, account]
+  } else if (statement != "GRANT USAGE ON *.* TO " account) {
+  add("global", statement)
+  if (head ~ /^GRANT (.*, )?(ALL PRIVILEGES|SELECT|INSERT|UPDATE|DELETE)[, ]/)
+  for (db in databases) holds[db, account]
+  }
   }
 
   function spread(from, to,   is_complete, key, pair, db) {
-    while (!is_complete) {
-      is_complete = 1
-      for (key in memberships) {
-        split(key, pair, SUBSEP)
-        if (pair[1] ~ BUILT_IN) continue
-        for (db in databases)
-          if ((db, pair[from]) in holds && !((db, pair[to]) in holds)) { holds[db, pair[to]]; is_complete = 0 }
-      }
-    }
+  while (!is_complete) {
+  is_complete = 1
+  for (key in memberships) {
+  split(key, pair, SUBSEP)
+  if (pair[1] ~ BUILT_IN) continue
+  for (db in databases)
+  if ((db, pair[from]) in holds && !((db, pair[to]) in holds)) { holds[db, pair[to]]; is_complete = 0 }
+  }
+  }
   }
 
   { rest = $0 }
@@ -1946,96 +1946,96 @@ mysql/grantees.awk: |
   { read_grant() }
 
   END {
-    spread(2, 1)
-    spread(1, 2)
-    for (key in holds) {
-      split(key, pair, SUBSEP)
-      account = pair[2]
-      if (account ~ BUILT_IN) continue
-      print "holder", pair[1], account
-      if (printed[account]++) continue
-      if (account in default_roles)
-        add("privilege", "SET DEFAULT ROLE " default_roles[account] (engine == "mysql" ? " TO " : " FOR ") account)
-      printf "%s", lines[account]
-    }
+  spread(2, 1)
+  spread(1, 2)
+  for (key in holds) {
+  split(key, pair, SUBSEP)
+  account = pair[2]
+  if (account ~ BUILT_IN) continue
+  print "holder", pair[1], account
+  if (printed[account]++) continue
+  if (account in default_roles)
+  add("privilege", "SET DEFAULT ROLE " default_roles[account] (engine == "mysql" ? " TO " : " FOR ") account)
+  printf "%s", lines[account]
+  }
   }
 mysql/grantees.sh: |
   . "${0%/*}/../shared/accounts.sh"
 
   show_accounts() {
-    local name
-    {
-      session_start ''
-      echo '/*!80017 SET print_identified_with_as_hex = ON */;'
-      list_accounts | while IFS= read -r name; do
-        printf 'SHOW CREATE USER %b;\nSHOW GRANTS FOR %b;\n' "$name" "$name"
-      done
-    } | client --force 2>/dev/null || true
+  local name
+  {
+  session_start ''
+  echo '/*!80017 SET print_identified_with_as_hex = ON */;'
+  list_accounts | while IFS= read -r name; do
+  printf 'SHOW CREATE USER %b;\nSHOW GRANTS FOR %b;\n' "$name" "$name"
+  done
+  } | client --force 2>/dev/null || true
   }
 
   describe_accounts() {
-    local identity=$1 lines line
-    shift
-    printf '%s\n' "$@" >backed-up
-    lines=$(show_accounts | awk -v engine="$engine" -f "${0%/*}/../mysql/grantees.awk")
-    printf '%s\n' "$lines" | sed -n '/^password\t/d; s/\t/ /; s/^./-- minutehand &/p' >>facts
-    printf '%s\n' "$lines" | sed -n 's/^password\t//p' | while IFS= read -r line; do
-      printf %s "$line" | base64 -w0 && echo
-    done | keep_passwords "$identity"
+  local identity=$1 lines line
+  shift
+  printf '%s\n' "$@" >backed-up
+  lines=$(show_accounts | awk -v engine="$engine" -f "${0%/*}/../mysql/grantees.awk")
+  printf '%s\n' "$lines" | sed -n '/^password\t/d; s/\t/ /; s/^./-- minutehand &/p' >>facts
+  printf '%s\n' "$lines" | sed -n 's/^password\t//p' | while IFS= read -r line; do
+  printf %s "$line" | base64 -w0 && echo
+  done | keep_passwords "$identity"
   }
 mysql/index.awk: |
   
   BEGIN { OFS = "\t" }
 
   function list_once(kind, value) {
-    if (!seen[kind, value]++) print kind, value
+  if (!seen[kind, value]++) print kind, value
   }
 
   is_row {
-    if (/^INSERT/) {
-      statement = 0
-      is_staged = /^INSERT INTO minutehand_restore_rows /
-    }
-    if (is_staged) overhead += length($0)
-    statement += length($0) + 1
-    if (statement > longest) longest = statement
-    text += length($0)
-    rows = 1 + gsub(/\),\(/, "")
-    overhead += rows * 20 * (1 + keys)
-    next
+  if (/^INSERT/) {
+  statement = 0
+  is_staged = /^INSERT INTO minutehand_restore_rows /
+  }
+  if (is_staged) overhead += length($0)
+  statement += length($0) + 1
+  if (statement > longest) longest = statement
+  text += length($0)
+  rows = 1 + gsub(/\),\(/, "")
+  overhead += rows * 20 * (1 + keys)
+  next
   }
 
   db == "" && sub(/^-- minutehand /, "") {
-    sub(/ /, "\t")
-    print
+  sub(/ /, "\t")
+  print
   }
   db == "" && /^-- Server version/ { list_once("engine", /MariaDB/ ? "mariadb" : "mysql") }
   !in_program && /^\/\*!40000 DROP DATABASE / { list_once("replaces", db) }
   !in_program && /^USE `.*`;$/ {
-    used = substr($0, 6, length($0) - 7)
-    gsub(/``/, "`", used)
-    list_once("uses", used)
+  used = substr($0, 6, length($0) - 7)
+  gsub(/``/, "`", used)
+  list_once("uses", used)
   }
   db == "" { next }
 
   { list_once("database", db) }
 
   /^(CREATE|\/\*!500|\/\*!501)/ && match($0, /DEFINER=[`"][^`"]*[`"](@[`"][^`"]*[`"])?/) {
-    definer = substr($0, RSTART + 8, RLENGTH - 8)
-    gsub(/"/, "`", definer)
-    list_once("definer", definer)
-    if (match($0, / (TRIGGER|FUNCTION|PROCEDURE|EVENT) /)) list_once("kind", db OFS substr($0, RSTART + 1, RLENGTH - 2))
+  definer = substr($0, RSTART + 8, RLENGTH - 8)
+  gsub(/"/, "`", definer)
+  list_once("definer", definer)
+  if (match($0, / (TRIGGER|FUNCTION|PROCEDURE|EVENT) /)) list_once("kind", db OFS substr($0, RSTART + 1, RLENGTH - 2))
   }
 
   /^\/\*!50(003|106) DROP (FUNCTION|PROCEDURE|PACKAGE|EVENT)/ {
-    sub(/;;$/, ";")
-    list_once("drop", db OFS $0)
+  sub(/;;$/, ";")
+  list_once("drop", db OFS $0)
   }
   /^\/\*!50003 SET time_zone += '[A-Za-z]/ { list_once("zone", $5) }
 
   !in_program && /^CREATE TABLE / {
-    keys = 0
-    overhead += 114688
+  keys = 0
+  overhead += 114688
   }
   !in_program && /^  ([A-Z]+ )?KEY [`"]/ { keys++ }
 
@@ -2048,99 +2048,99 @@ mysql/journal.sh: |
   declare -A sequences
 
   draft_journal() {
-    local db=$1 encoded stored renames
-    print_undo_script "$db" >script
+  local db=$1 encoded stored renames
+  print_undo_script "$db" >script
 
-    sql_in "$db" <rehearsal 2>error ||
-      explain "The present contents of $db could not be put back after a failure" 'Repair or drop that object.'
+  sql_in "$db" <rehearsal 2>error ||
+  explain "The present contents of $db could not be put back after a failure" 'Repair or drop that object.'
 
-    encoded=$(base64 -w0 script)
-    sql_in "$db" "CREATE SQL SECURITY INVOKER VIEW $DRAFT AS SELECT from_base64('$encoded') AS script"
-    stored=$(sql_in "$db" "SELECT script FROM $DRAFT") || stored=''
-    [ "$stored" = "$(<script)" ] || fail "The server cannot store the definitions of $db. Raise max_allowed_packet."
+  encoded=$(base64 -w0 script)
+  sql_in "$db" "CREATE SQL SECURITY INVOKER VIEW $DRAFT AS SELECT from_base64('$encoded') AS script"
+  stored=$(sql_in "$db" "SELECT script FROM $DRAFT") || stored=''
+  [ "$stored" = "$(<script)" ] || fail "The server cannot store the definitions of $db. Raise max_allowed_packet."
 
-    renames=$(format_rows "$db" '`%b` TO `%b`' "SELECT table_name,
-      if(table_name = '$DRAFT', '$JOURNAL', $ASIDE_NAME) $TABLES" | paste -sd,)
-    printf 'USE %s;\nRENAME TABLE %s;\n' "$(identifier "$db")" "$renames" >>renames
-    sequences[$db]=$(format_rows "$db" '`%b`' "SELECT table_name $TABLES AND table_type = 'SEQUENCE'")
+  renames=$(format_rows "$db" '`%b` TO `%b`' "SELECT table_name,
+  if(table_name = '$DRAFT', '$JOURNAL', $ASIDE_NAME) $TABLES" | paste -sd,)
+  printf 'USE %s;\nRENAME TABLE %s;\n' "$(identifier "$db")" "$renames" >>renames
+  sequences[$db]=$(format_rows "$db" '`%b`' "SELECT table_name $TABLES AND table_type = 'SEQUENCE'")
   }
 
   open_journals() { sql <renames 2>error || explain 'The present tables cannot be set aside'; }
 
   print_for_sequences() {
-    local statement=$1 db
-    for db in "${databases[@]}"; do
-      echo "USE $(identifier "$db");"
-      sed -n "s/..*/$statement;/p" <<<"${sequences[$db]}"
-    done
+  local statement=$1 db
+  for db in "${databases[@]}"; do
+  echo "USE $(identifier "$db");"
+  sed -n "s/..*/$statement;/p" <<<"${sequences[$db]}"
+  done
   }
 
   free_names() {
-    local db=$1 replaced
-    replaced=$(replaced_programs "$db")
-    print_program_drops "$db" "$replaced" >drops
-    print_constraint_drops "$db" >>drops
-    sql_in "$db" <drops
+  local db=$1 replaced
+  replaced=$(replaced_programs "$db")
+  print_program_drops "$db" "$replaced" >drops
+  print_constraint_drops "$db" >>drops
+  sql_in "$db" <drops
   }
 
   close_journals() {
-    local db statements='DO 0'
-    for db in "${databases[@]}"; do statements+="; USE $(identifier "$db"); RENAME TABLE $JOURNAL TO $DRAFT"; done
-    printf '%s\n' 'DELIMITER ;;;;' "$statements;;;;" | sql
+  local db statements='DO 0'
+  for db in "${databases[@]}"; do statements+="; USE $(identifier "$db"); RENAME TABLE $JOURNAL TO $DRAFT"; done
+  printf '%s\n' 'DELIMITER ;;;;' "$statements;;;;" | sql
   }
 
   require_own_journal() {
-    local db=$1 is_own
-    is_own=$(sql_in "$db" "SELECT hex(definer) = hex(current_user()) FROM information_schema.views
-      WHERE table_schema = database() AND table_name = '$JOURNAL'")
-    [ "$is_own" = 1 ] || fail "Another user's restore of $db was interrupted, and only that user should resume it."
+  local db=$1 is_own
+  is_own=$(sql_in "$db" "SELECT hex(definer) = hex(current_user()) FROM information_schema.views
+  WHERE table_schema = database() AND table_name = '$JOURNAL'")
+  [ "$is_own" = 1 ] || fail "Another user's restore of $db was interrupted, and only that user should resume it."
   }
 
   put_back() {
-    local db=$1
-    sql_in "$db" "SELECT script FROM $JOURNAL" >script || return
-    sql_in "$db" <script
+  local db=$1
+  sql_in "$db" "SELECT script FROM $JOURNAL" >script || return
+  sql_in "$db" <script
   }
 
   roll_back() {
-    local db=$1
-    if sql_in "$db" "DROP VIEW IF EXISTS $DRAFT; DO (SELECT 1 FROM $JOURNAL)" 2>error; then
-      if put_back "$db" 2>error; then return 0; fi
-    fi
-    if grep -q "^ERROR 1146.*\.$JOURNAL'" error; then return 0; fi
-    cat error
-    return 1
+  local db=$1
+  if sql_in "$db" "DROP VIEW IF EXISTS $DRAFT; DO (SELECT 1 FROM $JOURNAL)" 2>error; then
+  if put_back "$db" 2>error; then return 0; fi
+  fi
+  if grep -q "^ERROR 1146.*\.$JOURNAL'" error; then return 0; fi
+  cat error
+  return 1
   }
 
   clean_up() {
-    local db=$1 drops
-    local unneeded="$IS_OWN AND NOT EXISTS (SELECT 1 $TABLES AND table_name = '$JOURNAL')"
-    print_program_drops "$db" "name = '$PROBE'" | sql_in "$db" || return 1
-    drops=$(print_table_drops "$unneeded")
-    if sql_in "$db" "SET foreign_key_checks = 1; $drops" 2>/dev/null; then return 0; fi
+  local db=$1 drops
+  local unneeded="$IS_OWN AND NOT EXISTS (SELECT 1 $TABLES AND table_name = '$JOURNAL')"
+  print_program_drops "$db" "name = '$PROBE'" | sql_in "$db" || return 1
+  drops=$(print_table_drops "$unneeded")
+  if sql_in "$db" "SET foreign_key_checks = 1; $drops" 2>/dev/null; then return 0; fi
 
-    format_rows "$db" 'RENAME TABLE `%b` TO %b, %b TO `%b`;' "SELECT table_name, $ASIDE_NAME, $ASIDE_NAME, table_name
-      $TABLES AND table_type <> 'VIEW'
-      AND hex($ASIDE_NAME) IN (SELECT hex(table_name) $TABLES AND $unneeded)" >script || return
-    sql_in "$db" "$drops $(<script)"
+  format_rows "$db" 'RENAME TABLE `%b` TO %b, %b TO `%b`;' "SELECT table_name, $ASIDE_NAME, $ASIDE_NAME, table_name
+  $TABLES AND table_type <> 'VIEW'
+  AND hex($ASIDE_NAME) IN (SELECT hex(table_name) $TABLES AND $unneeded)" >script || return
+  sql_in "$db" "$drops $(<script)"
   }
 mysql/lines.awk: |
   
   function insert_length() { return match($0, /^INSERT INTO (`[^`]*`|[^`V])*VALUES ?/) ? RLENGTH : 0 }
 
   {
-    line = $0
-    while ((getline piece) > 0 && piece != "") line = line piece
-    $0 = line
+  line = $0
+  while ((getline piece) > 0 && piece != "") line = line piece
+  $0 = line
   }
 
   /^DELIMITER ;;?$/ { in_program = /;;/ }
 
   !in_program && /^-- Current Database: `/ {
-    quoted_db = substr($0, 22)
-    db = substr(quoted_db, 2, length(quoted_db) - 2)
-    gsub(/``/, "`", db)
-    table = ""
+  quoted_db = substr($0, 22)
+  db = substr(quoted_db, 2, length(quoted_db) - 2)
+  gsub(/``/, "`", db)
+  table = ""
   }
   !in_program && /^-- (Table structure|Dumping data) for table `/ { table = quoted_db "." substr($0, index($0, "`")) }
 
@@ -2148,44 +2148,44 @@ mysql/lines.awk: |
 mysql/lines.sh: |
   
   each_line() {
-    gzip -d | sed G | fold -b -w 262144 | awk -f "${0%/*}/../mysql/lines.awk" "$@"
+  gzip -d | sed G | fold -b -w 262144 | awk -f "${0%/*}/../mysql/lines.awk" "$@"
   }
 mysql/lock.sh: |
   
   lock_name() { echo "sha2($(literal "$OWN $1"), 224)"; }
 
   lock_databases() {
-    local db locks=1 answer
-    for db in "${databases[@]}"; do locks+=" AND get_lock($(lock_name "$db"), 70)"; done
-    coproc holder {
-      {
-        echo "SET wait_timeout = 60; SELECT $locks;"
-        while read -rt 10 || [ $? -gt 128 ]; do echo 'DO 0;'; done
-      } | client --unbuffered
-    }
-    read -r answer <&"${holder[0]}"
-    [ "$answer" = 1 ] || fail 'Another restore of these databases is running. Wait for it.'
-    spare_process "${holder_PID:?}"
-    mark_sessions
+  local db locks=1 answer
+  for db in "${databases[@]}"; do locks+=" AND get_lock($(lock_name "$db"), 70)"; done
+  coproc holder {
+  {
+  echo "SET wait_timeout = 60; SELECT $locks;"
+  while read -rt 10 || [ $? -gt 128 ]; do echo 'DO 0;'; done
+  } | client --unbuffered
+  }
+  read -r answer <&"${holder[0]}"
+  [ "$answer" = 1 ] || fail 'Another restore of these databases is running. Wait for it.'
+  spare_process "${holder_PID:?}"
+  mark_sessions
   }
 
   print_journal_lock() {
-    local db=$1 stop='DO `A restore is running. Wait for it, or delete its RestoreJob`'
-    echo "SET @locked = if(@@foreign_key_checks = 0 AND @@group_concat_max_len = 1073741824,
-      1, get_lock($(lock_name "$db"), 1));"
-    print_dynamic "SELECT if(@locked, NULL, '$stop')"
+  local db=$1 stop='DO `A restore is running. Wait for it, or delete its RestoreJob`'
+  echo "SET @locked = if(@@foreign_key_checks = 0 AND @@group_concat_max_len = 1073741824,
+  1, get_lock($(lock_name "$db"), 1));"
+  print_dynamic "SELECT if(@locked, NULL, '$stop')"
   }
 
   mark_sessions() {
-    session_mark="$OWN $RANDOM$RANDOM "
-    on_connect+=", @marked = get_lock(concat('$session_mark', connection_id()), 0)"
+  session_mark="$OWN $RANDOM$RANDOM "
+  on_connect+=", @marked = get_lock(concat('$session_mark', connection_id()), 0)"
   }
 
   end_sessions() {
-    [ -n "${session_mark:-}" ] || return 0
-    format_rows '' "KILL %b;\nDO get_lock('$session_mark%b', 600);" "SELECT id, id FROM information_schema.processlist
-      WHERE id <> connection_id() AND is_used_lock(concat('$session_mark', id))" >kills
-    client --force <kills 2>/dev/null
+  [ -n "${session_mark:-}" ] || return 0
+  format_rows '' "KILL %b;\nDO get_lock('$session_mark%b', 600);" "SELECT id, id FROM information_schema.processlist
+  WHERE id <> connection_id() AND is_used_lock(concat('$session_mark', id))" >kills
+  client --force <kills 2>/dev/null
   }
 mysql/names.sh: |
   
@@ -2197,14 +2197,14 @@ mysql/names.sh: |
   IS_OWN="left(table_name, ${#OWN}) = '$OWN'"
 
   is_half_restored() {
-    local db=$1 count
-    count=$(sql_in "$db" "SELECT count(*) $TABLES AND table_name = '$JOURNAL'") || exit
-    [ "$count" = 1 ]
+  local db=$1 count
+  count=$(sql_in "$db" "SELECT count(*) $TABLES AND table_name = '$JOURNAL'") || exit
+  [ "$count" = 1 ]
   }
 
   put_back_command() {
-    local db=$1
-    printf "%s -Nre 'SELECT script FROM %s' %q | %s -c --binary-mode %q" "$engine" "$JOURNAL" "$db" "$engine" "$db"
+  local db=$1
+  printf "%s -Nre 'SELECT script FROM %s' %q | %s -c --binary-mode %q" "$engine" "$JOURNAL" "$db" "$engine" "$db"
   }
 mysql/new-accounts.sh: |
   . "${0%/*}/../shared/accounts.sh"
@@ -2220,12 +2220,12 @@ mysql/new-accounts.sh: |
   is_role() { [[ $1 != *[\`\']@[\`\']* ]]; }
 
   read_passwords() {
-    local identity encoded line
-    identity=$(data_identity)
-    while read -r encoded; do
-      line=$(printf %s "$encoded" | base64 -d)
-      passwords[${line%%$'\t'*}]=${line#*$'\t'}
-    done < <(usable_passwords "$identity" "${DB_HOST:-}")
+  local identity encoded line
+  identity=$(data_identity)
+  while read -r encoded; do
+  line=$(printf %s "$encoded" | base64 -d)
+  passwords[${line%%$'\t'*}]=${line#*$'\t'}
+  done < <(usable_passwords "$identity" "${DB_HOST:-}")
   }
 
   grants_of() { printf 'SHOW GRANTS FOR %b' "$1" | sql 2>/dev/null; }
@@ -2233,382 +2233,382 @@ mysql/new-accounts.sh: |
   is_marked() { [[ $(grants_of "$1") == *"GRANT $MARK TO $(printf %b "$1")"* ]]; }
 
   would_shadow() {
-    local name=$1
-    [[ ${passwords[$name]+usable} == '' && $name != *@?%? ]] && ! is_role "$name" && grep -qFe "${name%@*}@" present
+  local name=$1
+  [[ ${passwords[$name]+usable} == '' && $name != *@?%? ]] && ! is_role "$name" && grep -qFe "${name%@*}@" present
   }
 
   print_creation() {
-    local name=$1 kind
-    if is_role "$name"; then
-      echo "CREATE ROLE $name"
-    else
-      echo "CREATE USER $name IDENTIFIED BY '...'$(indexed options "$name" | sed -E "s/ ($DEFAULT_OPTIONS)//g")"
-    fi
-    indexed member "$name" | cut -f 2
-    for kind in privilege global; do indexed $kind "$name"; done
+  local name=$1 kind
+  if is_role "$name"; then
+  echo "CREATE ROLE $name"
+  else
+  echo "CREATE USER $name IDENTIFIED BY '...'$(indexed options "$name" | sed -E "s/ ($DEFAULT_OPTIONS)//g")"
+  fi
+  indexed member "$name" | cut -f 2
+  for kind in privilege global; do indexed $kind "$name"; done
   }
 
   create_account() {
-    local name=$1 create="CREATE ROLE $1"
-    if ! is_role "$name"; then
-      create="CREATE USER $name IDENTIFIED BY 'Aa1-$(head -c 21 /dev/urandom | base64)' ACCOUNT LOCK"
-    fi
-    if printf 'DELIMITER ;;;;\n%b;;;;\n' "$create; SELECT 1; GRANT $MARK TO $name" | sql >is-created 2>error; then
-      new_accounts+=("$name")
-      created_accounts+=("$name")
-      return
-    fi
-    if grep -q '^ERROR 1396' error; then return 0; fi
-    if [ -s is-created ]; then drop_account "$name"; fi
-    print_creation "$name" >>uncreated
+  local name=$1 create="CREATE ROLE $1"
+  if ! is_role "$name"; then
+  create="CREATE USER $name IDENTIFIED BY 'Aa1-$(head -c 21 /dev/urandom | base64)' ACCOUNT LOCK"
+  fi
+  if printf 'DELIMITER ;;;;\n%b;;;;\n' "$create; SELECT 1; GRANT $MARK TO $name" | sql >is-created 2>error; then
+  new_accounts+=("$name")
+  created_accounts+=("$name")
+  return
+  fi
+  if grep -q '^ERROR 1396' error; then return 0; fi
+  if [ -s is-created ]; then drop_account "$name"; fi
+  print_creation "$name" >>uncreated
   }
 
   drop_account() { if is_role "$1"; then administer "DROP ROLE $1"; else administer "DROP USER $1"; fi; }
 
   is_harmless_role() {
-    local role=$1 grants
-    grants=$(grants_of "$role") || return
-    grants=$(printf %s "$grants" | sed -E '/^GRANT USAGE ON \*\.\* TO [^ ]+$/d')
-    is_marked "$role" || [[ ! $grants =~ GRANT\ (\`|PROXY\ )|\ ON\ (\*|\`mysql\`|\`%\`)\. ]]
+  local role=$1 grants
+  grants=$(grants_of "$role") || return
+  grants=$(printf %s "$grants" | sed -E '/^GRANT USAGE ON \*\.\* TO [^ ]+$/d')
+  is_marked "$role" || [[ ! $grants =~ GRANT\ (\`|PROXY\ )|\ ON\ (\*|\`mysql\`|\`%\`)\. ]]
   }
 
   grant_privileges() {
-    local name=$1 role statement
-    indexed member "$name" | while IFS=$'\t' read -r role statement; do
-      { is_harmless_role "$role" && administer "$statement"; } || printf '%s\n' "$statement"
-    done
-    indexed privilege "$name" | while IFS= read -r statement; do
-      administer "$statement" || printf '%s\n' "$statement"
-    done
+  local name=$1 role statement
+  indexed member "$name" | while IFS=$'\t' read -r role statement; do
+  { is_harmless_role "$role" && administer "$statement"; } || printf '%s\n' "$statement"
+  done
+  indexed privilege "$name" | while IFS= read -r statement; do
+  administer "$statement" || printf '%s\n' "$statement"
+  done
   }
 
   change_loan() { # GRANT TO ACCOUNT, or REVOKE FROM ACCOUNT
-    local db statement
-    is_indexed definer "$3" || return 0
-    for db in "${databases[@]}"; do
-      statement="$1 SELECT, EXECUTE, SHOW VIEW ON $(identifier "${db//\\/\\\\}").* $2 $3"
-      administer "$statement" || printf '%s\n' "$statement"
-    done
+  local db statement
+  is_indexed definer "$3" || return 0
+  for db in "${databases[@]}"; do
+  statement="$1 SELECT, EXECUTE, SHOW VIEW ON $(identifier "${db//\\/\\\\}").* $2 $3"
+  administer "$statement" || printf '%s\n' "$statement"
+  done
   }
 
   begin_accounts() {
-    local db name names
-    if [ -f has-system ]; then return 0; fi
-    for db in "${databases[@]}"; do indexed holder "$db"; done | sort -u >holders
-    [ -s holders ] || return 0
-    mapfile -t names <holders
-    list_accounts >present
-    read_passwords
-    for name in "${names[@]}"; do
-      if grep -qxFe "$name" present; then
-        if is_marked "$name"; then new_accounts+=("$name"); fi
-      elif would_shadow "$name"; then
-        print_creation "$name" >>uncreated
-      else
-        uninterrupted create_account "$name"
-      fi
-    done
-    for name in "${new_accounts[@]}"; do
-      grant_privileges "$name"
-      change_loan GRANT TO "$name"
-    done >/dev/null
+  local db name names
+  if [ -f has-system ]; then return 0; fi
+  for db in "${databases[@]}"; do indexed holder "$db"; done | sort -u >holders
+  [ -s holders ] || return 0
+  mapfile -t names <holders
+  list_accounts >present
+  read_passwords
+  for name in "${names[@]}"; do
+  if grep -qxFe "$name" present; then
+  if is_marked "$name"; then new_accounts+=("$name"); fi
+  elif would_shadow "$name"; then
+  print_creation "$name" >>uncreated
+  else
+  uninterrupted create_account "$name"
+  fi
+  done
+  for name in "${new_accounts[@]}"; do
+  grant_privileges "$name"
+  change_loan GRANT TO "$name"
+  done >/dev/null
   }
 
   drop_new_accounts() {
-    local name
-    for name in "${created_accounts[@]}"; do drop_account "$name"; done
+  local name
+  for name in "${created_accounts[@]}"; do drop_account "$name"; done
   }
 
   open_account() {
-    local name=$1 options unlock=' ACCOUNT UNLOCK'
-    if is_role "$name"; then return 0; fi
-    options=$(indexed options "$name")
-    if [[ $options == *' ACCOUNT LOCK'* ]]; then unlock=''; fi
-    if [[ ${passwords[$name]+usable} ]] &&
-      printf 'ALTER USER %b' "$name${passwords[$name]}$options" | sql 2>/dev/null; then
-      if [ -n "$unlock" ]; then administer "ALTER USER $name$unlock" || echo "ALTER USER $name$unlock"; fi
-      return
-    fi
-    options=${options/ ACCOUNT UNLOCK/}
-    if [ -n "$options" ]; then administer "ALTER USER $name$options" || echo "ALTER USER $name$options"; fi
-    if [ -n "$unlock" ]; then echo "ALTER USER $name IDENTIFIED BY '...'$unlock"; fi
+  local name=$1 options unlock=' ACCOUNT UNLOCK'
+  if is_role "$name"; then return 0; fi
+  options=$(indexed options "$name")
+  if [[ $options == *' ACCOUNT LOCK'* ]]; then unlock=''; fi
+  if [[ ${passwords[$name]+usable} ]] &&
+  printf 'ALTER USER %b' "$name${passwords[$name]}$options" | sql 2>/dev/null; then
+  if [ -n "$unlock" ]; then administer "ALTER USER $name$unlock" || echo "ALTER USER $name$unlock"; fi
+  return
+  fi
+  options=${options/ ACCOUNT UNLOCK/}
+  if [ -n "$options" ]; then administer "ALTER USER $name$options" || echo "ALTER USER $name$options"; fi
+  if [ -n "$unlock" ]; then echo "ALTER USER $name IDENTIFIED BY '...'$unlock"; fi
   }
 
   leave_to_user() {
-    local file=$1 kind=$2 text=$3 statement
-    [ -s "$file" ] || return 0
-    while IFS= read -r statement; do printf '%b;\n' "$statement"; done <"$file" | tee statements
-    remark "$kind" "$text $(fit_statements $((485 - ${#text})) <statements)"
+  local file=$1 kind=$2 text=$3 statement
+  [ -s "$file" ] || return 0
+  while IFS= read -r statement; do printf '%b;\n' "$statement"; done <"$file" | tee statements
+  remark "$kind" "$text $(fit_statements $((485 - ${#text})) <statements)"
   }
 
   finish_accounts() {
-    local name
-    for name in "${new_accounts[@]}"; do
-      change_loan REVOKE FROM "$name"
-      grant_privileges "$name"
-      indexed global "$name"
-      open_account "$name" >>locked
-    done >ungranted
-    for name in "${new_accounts[@]}"; do
-      administer "REVOKE $MARK FROM $name" || echo "REVOKE $MARK FROM $name" >>ungranted
-    done
-    leave_to_user locked warning 'New accounts are locked until you set their passwords:'
-    leave_to_user ungranted warning 'New accounts lack global privileges, or others that the restore could not grant:'
-    leave_to_user uncreated warning 'The restore could not create accounts of the Backup. If they are missing, run:'
-    if [ ${#new_accounts[@]} != 0 ]; then
-      remark note "The restore created these accounts: $(listed "$(printf '%s\n' "${new_accounts[@]}")")."
-    fi
+  local name
+  for name in "${new_accounts[@]}"; do
+  change_loan REVOKE FROM "$name"
+  grant_privileges "$name"
+  indexed global "$name"
+  open_account "$name" >>locked
+  done >ungranted
+  for name in "${new_accounts[@]}"; do
+  administer "REVOKE $MARK FROM $name" || echo "REVOKE $MARK FROM $name" >>ungranted
+  done
+  leave_to_user locked warning 'New accounts are locked until you set their passwords:'
+  leave_to_user ungranted warning 'New accounts lack global privileges, or others that the restore could not grant:'
+  leave_to_user uncreated warning 'The restore could not create accounts of the Backup. If they are missing, run:'
+  if [ ${#new_accounts[@]} != 0 ]; then
+  remark note "The restore created these accounts: $(listed "$(printf '%s\n' "${new_accounts[@]}")")."
+  fi
   }
 
   warn_of_missing_users() {
-    local db missing
-    for db in "${databases[@]}"; do indexed grantee "$db"; done >grantees
-    [ -s grantees ] && format_rows '' %s 'SELECT user FROM mysql.user' >users 2>error || return 0
-    missing=$(sort -u grantees | grep -vxFf users) || return 0
-    remark warning "The server lacks these accounts, which had access at the time of the backup: $(listed "$missing")." \
-      'This Backup holds no accounts. Run CREATE USER and GRANT for those that you need.'
+  local db missing
+  for db in "${databases[@]}"; do indexed grantee "$db"; done >grantees
+  [ -s grantees ] && format_rows '' %s 'SELECT user FROM mysql.user' >users 2>error || return 0
+  missing=$(sort -u grantees | grep -vxFf users) || return 0
+  remark warning "The server lacks these accounts, which had access at the time of the backup: $(listed "$missing")." \
+  'This Backup holds no accounts. Run CREATE USER and GRANT for those that you need.'
   }
 mysql/primary.sh: |
   
   is_writable() {
-    local read_only
-    read_only=$(sql 'SELECT @@read_only') || return 1
-    [[ $read_only =~ ^(0|OFF)$ ]]
+  local read_only
+  read_only=$(sql 'SELECT @@read_only') || return 1
+  [[ $read_only =~ ^(0|OFF)$ ]]
   }
 
   is_replica() {
-    if replica_status >replica 2>error; then
-      [ -s replica ]
-      return
-    fi
-    sql 'SHOW GLOBAL STATUS' >replica || fail 'The state of replication cannot be read'
-    if grep -qE $'^Slaves?_running\t(ON|[1-9])' replica; then return 0; fi
-    grep -qE $'^Com_change_(master|replication_source)\t[1-9]' replica && grep -qx $'Com_reset\t0' replica
+  if replica_status >replica 2>error; then
+  [ -s replica ]
+  return
+  fi
+  sql 'SHOW GLOBAL STATUS' >replica || fail 'The state of replication cannot be read'
+  if grep -qE $'^Slaves?_running\t(ON|[1-9])' replica; then return 0; fi
+  grep -qE $'^Com_change_(master|replication_source)\t[1-9]' replica && grep -qx $'Com_reset\t0' replica
   }
 
   connect_to_primary() {
-    local problem use_primary="Name the primary's Service with --parameter service."
-    connect
-    for _ in {1..30}; do
-      if ! is_writable; then
-        problem="The server is read-only. $use_primary"
-      elif is_replica; then
-        problem="The server is a replica. $use_primary If it is the primary now, run STOP REPLICA; RESET REPLICA ALL."
-      else
-        stay_on_writable_server
-        read_account
-        return
-      fi
-      choose_server 2>error || fail "$(cause)"
-    done
-    fail "$problem"
+  local problem use_primary="Name the primary's Service with --parameter service."
+  connect
+  for _ in {1..30}; do
+  if ! is_writable; then
+  problem="The server is read-only. $use_primary"
+  elif is_replica; then
+  problem="The server is a replica. $use_primary If it is the primary now, run STOP REPLICA; RESET REPLICA ALL."
+  else
+  stay_on_writable_server
+  read_account
+  return
+  fi
+  choose_server 2>error || fail "$(cause)"
+  done
+  fail "$problem"
   }
 mysql/probes.awk: |
   
   BEGIN { FS = OFS = "\t" }
 
   function unescaped(text,   result) {
-    if (engine != "mysql") return text
-    while (match(text, /\\./)) {
-      result = result substr(text, 1, RSTART - 1) substr(text, RSTART + 1, 1)
-      text = substr(text, RSTART + 2)
-    }
-    return result text
+  if (engine != "mysql") return text
+  while (match(text, /\\./)) {
+  result = result substr(text, 1, RSTART - 1) substr(text, RSTART + 1, 1)
+  text = substr(text, RSTART + 2)
+  }
+  return result text
   }
 
   function is_zoned(expression,   name) {
-    for (name in zoned) if (index(expression, name)) return 1
-    return expression ~ /(from_unixtime|unix_timestamp)\(/
+  for (name in zoned) if (index(expression, name)) return 1
+  return expression ~ /(from_unixtime|unix_timestamp)\(/
   }
 
   function in_utf8(value) { return "convert(" value " USING utf8mb4)" }
 
   function is_current(name,   type, value) {
-    type = types[name]
-    value = "(" expressions[name] ")"
-    sub(/ (unsigned|zerofill|\/\*).*/, "", type)
-    sub(/^timestamp/, "datetime", type)
-    if (type ~ /^(date|time|decimal)/) return name " <=> cast(" value " AS " type ")"
-    if (type ~ /^([a-z]*int|year|bit)/) return name " <=> cast(" value " AS decimal(65))"
-    if (sub(/^(float|double)\(/, "decimal(", type)) return "cast(" name " AS " type ") <=> cast(" value " AS " type ")"
-    if (type ~ /^(float|double)/)
-      return "coalesce(abs(" name " - " value ") <= 1e-4 + abs(" name ") / 1e7, " name " <=> " value ")"
-    if (sub(/^(var)?char/, "", type)) value = "left(" value ", " type ")"
-    return in_utf8(name) " <=> " in_utf8(value)
+  type = types[name]
+  value = "(" expressions[name] ")"
+  sub(/ (unsigned|zerofill|\/\*).*/, "", type)
+  sub(/^timestamp/, "datetime", type)
+  if (type ~ /^(date|time|decimal)/) return name " <=> cast(" value " AS " type ")"
+  if (type ~ /^([a-z]*int|year|bit)/) return name " <=> cast(" value " AS decimal(65))"
+  if (sub(/^(float|double)\(/, "decimal(", type)) return "cast(" name " AS " type ") <=> cast(" value " AS " type ")"
+  if (type ~ /^(float|double)/)
+  return "coalesce(abs(" name " - " value ") <= 1e-4 + abs(" name ") / 1e7, " name " <=> " value ")"
+  if (sub(/^(var)?char/, "", type)) value = "left(" value ", " type ")"
+  return in_utf8(name) " <=> " in_utf8(value)
   }
 
   function as_text(value, type,   is_number) {
-    if (type ~ /^[a-z]*(binary|blob)/) return "concat('x''', hex(" value "), '''')"
-    if (type ~ /^(float|double|bit)/) return value " * 1e0"
-    is_number = "charset(" value ") = 'binary' AND " in_utf8(value) " = " in_utf8(value " + 0")
-    return "if(" is_number ", " in_utf8(value) ", quote(" in_utf8(value) "))"
+  if (type ~ /^[a-z]*(binary|blob)/) return "concat('x''', hex(" value "), '''')"
+  if (type ~ /^(float|double|bit)/) return value " * 1e0"
+  is_number = "charset(" value ") = 'binary' AND " in_utf8(value) " = " in_utf8(value " + 0")
+  return "if(" is_number ", " in_utf8(value) ", quote(" in_utf8(value) "))"
   }
 
   function as_string(text) {
-    gsub(/['\\]/, "&&", text)
-    return "'" text "'"
+  gsub(/['\\]/, "&&", text)
+  return "'" text "'"
   }
 
   function add_probe(query) {
-    probes = probes " SET @s = if(@fits, " query ", NULL); SET @s = coalesce(@s, 'DO 0'); PREPARE s FROM @s; EXECUTE s;"
+  probes = probes " SET @s = if(@fits, " query ", NULL); SET @s = coalesce(@s, 'DO 0'); PREPARE s FROM @s; EXECUTE s;"
   }
 
   function probe_index(name,   i, keys, columns, hash, lookup) {
-    lookup = as_string("(SELECT " checksum " FROM " table " FORCE INDEX (" name ") WHERE 1")
-    for (i = 1; i <= used_parts[name]; i++) {
-      columns = columns ", " parts[name, i] " k" i
-      keys = keys (i > 1 ? ", k" : "k") i
-      hash = hash (i > 1 ? " + " : "") "crc32(" parts[name, i] ")"
-      lookup = lookup ", " as_string(" AND " parts[name, i] " = ") ", " as_text("k" i, types[parts[name, i]])
-    }
-    add_probe("(SELECT concat('SELECT ', group_concat(" lookup ", ') <=> ', total SEPARATOR ' AND '), ' INTO @fits')" \
-      " FROM (SELECT " checksum " total, min(" hash ") place" columns " FROM " table " USE INDEX () GROUP BY " keys \
-      " HAVING place IS NOT NULL ORDER BY place LIMIT 500) sample)")
+  lookup = as_string("(SELECT " checksum " FROM " table " FORCE INDEX (" name ") WHERE 1")
+  for (i = 1; i <= used_parts[name]; i++) {
+  columns = columns ", " parts[name, i] " k" i
+  keys = keys (i > 1 ? ", k" : "k") i
+  hash = hash (i > 1 ? " + " : "") "crc32(" parts[name, i] ")"
+  lookup = lookup ", " as_string(" AND " parts[name, i] " = ") ", " as_text("k" i, types[parts[name, i]])
+  }
+  add_probe("(SELECT concat('SELECT ', group_concat(" lookup ", ') <=> ', total SEPARATOR ' AND '), ' INTO @fits')" \
+  " FROM (SELECT " checksum " total, min(" hash ") place" columns " FROM " table " USE INDEX () GROUP BY " keys \
+  " HAVING place IS NOT NULL ORDER BY place LIMIT 500) sample)")
   }
 
   function end_table(   i, name, is_known) {
-    do {
-      is_known = 1
-      for (name in expressions) if (!(name in zoned) && is_zoned(expressions[name])) { zoned[name]; is_known = 0 }
-    } while (!is_known)
+  do {
+  is_known = 1
+  for (name in expressions) if (!(name in zoned) && is_zoned(expressions[name])) { zoned[name]; is_known = 0 }
+  } while (!is_known)
 
-    probes = checksum = ""
-    for (name in types)
-      if (!(name in expressions) && index(all_expressions, name)) checksum = checksum ", crc32(" name ")"
-    checksum = "sum(crc32(concat_ws(' ', 0" checksum ")))"
-    for (name in stored) {
-      if (name in zoned) add_probe(as_string("SELECT NOT EXISTS (SELECT 1 FROM " table \
-        " WHERE NOT (" is_current(name) ")) INTO @fits"))
-    }
-    for (name in part_counts) {
-      for (i = 1; i <= part_counts[name]; i++)
-        if (!(parts[name, i] in stored) && (parts[name, i] in expressions || !(parts[name, i] in types)) &&
-          is_zoned(parts[name, i])) used_parts[name] = i
-      if (name in used_parts) probe_index(name)
-    }
-    if (probes != "") print table, "SET @fits = 1;" probes " SELECT @fits;"
+  probes = checksum = ""
+  for (name in types)
+  if (!(name in expressions) && index(all_expressions, name)) checksum = checksum ", crc32(" name ")"
+  checksum = "sum(crc32(concat_ws(' ', 0" checksum ")))"
+  for (name in stored) {
+  if (name in zoned) add_probe(as_string("SELECT NOT EXISTS (SELECT 1 FROM " table \
+  " WHERE NOT (" is_current(name) ")) INTO @fits"))
+  }
+  for (name in part_counts) {
+  for (i = 1; i <= part_counts[name]; i++)
+  if (!(parts[name, i] in stored) && (parts[name, i] in expressions || !(parts[name, i] in types)) &&
+  is_zoned(parts[name, i])) used_parts[name] = i
+  if (name in used_parts) probe_index(name)
+  }
+  if (probes != "") print table, "SET @fits = 1;" probes " SELECT @fits;"
   }
 
   $1 == "table" {
-    end_table()
-    table = $2
-    all_expressions = ""
-    split("", types); split("", expressions); split("", stored); split("", zoned)
-    split("", parts); split("", part_counts); split("", used_parts)
+  end_table()
+  table = $2
+  all_expressions = ""
+  split("", types); split("", expressions); split("", stored); split("", zoned)
+  split("", parts); split("", part_counts); split("", used_parts)
   }
   $1 == "column" {
-    types[$2] = $3
-    if ($3 ~ /^timestamp/) zoned[$2]
-    if ($5 ~ /^(ROW START|ROW END)?$/) next
-    all_expressions = all_expressions (expressions[$2] = unescaped($5))
-    if ($4 ~ /STORED|PERSISTENT/) stored[$2]
+  types[$2] = $3
+  if ($3 ~ /^timestamp/) zoned[$2]
+  if ($5 ~ /^(ROW START|ROW END)?$/) next
+  all_expressions = all_expressions (expressions[$2] = unescaped($5))
+  if ($4 ~ /STORED|PERSISTENT/) stored[$2]
   }
   $1 == "part" {
-    parts[$2, ++part_counts[$2]] = ($3 != "" ? $3 : "(" unescaped($5) ")")
-    if ($3 == "") all_expressions = all_expressions unescaped($5)
+  parts[$2, ++part_counts[$2]] = ($3 != "" ? $3 : "(" unescaped($5) ")")
+  if ($3 == "") all_expressions = all_expressions unescaped($5)
   }
   END { end_table() }
 mysql/programs.sh: |
   
   PROGRAMS="FROM (
-    SELECT routine_type kind, routine_name name, 0 place
-      FROM information_schema.routines WHERE hex(routine_schema) = hex(database())
-    UNION ALL SELECT 'EVENT', event_name, 0 FROM information_schema.events WHERE hex(event_schema) = hex(database())
-    UNION ALL SELECT 'TRIGGER', trigger_name, action_order
-      FROM information_schema.triggers WHERE event_object_schema = database()) programs"
+  SELECT routine_type kind, routine_name name, 0 place
+  FROM information_schema.routines WHERE hex(routine_schema) = hex(database())
+  UNION ALL SELECT 'EVENT', event_name, 0 FROM information_schema.events WHERE hex(event_schema) = hex(database())
+  UNION ALL SELECT 'TRIGGER', trigger_name, action_order
+  FROM information_schema.triggers WHERE event_object_schema = database()) programs"
 
   replaced_programs() {
-    local db=$1 where="kind = 'TRIGGER' OR name = '$PROBE'"
-    keeps_present "$db" events || where+=" OR kind = 'EVENT'"
-    keeps_present "$db" routines || where+=" OR kind <> 'EVENT'"
-    echo "$where"
+  local db=$1 where="kind = 'TRIGGER' OR name = '$PROBE'"
+  keeps_present "$db" events || where+=" OR kind = 'EVENT'"
+  keeps_present "$db" routines || where+=" OR kind <> 'EVENT'"
+  echo "$where"
   }
 
   with_package_mode() {
-    sed -E "s/^(\/\*!50003 )?(DROP|SHOW CREATE) PACKAGE .*/SET sql_mode = ORACLE; & SET sql_mode = '';/"
+  sed -E "s/^(\/\*!50003 )?(DROP|SHOW CREATE) PACKAGE .*/SET sql_mode = ORACLE; & SET sql_mode = '';/"
   }
 
   print_program_drops() {
-    local db=$1 where=$2
-    format_rows "$db" 'DROP %b IF EXISTS `%b`;' "SELECT kind, name $PROGRAMS WHERE $where ORDER BY kind, place" |
-      with_package_mode
+  local db=$1 where=$2
+  format_rows "$db" 'DROP %b IF EXISTS `%b`;' "SELECT kind, name $PROGRAMS WHERE $where ORDER BY kind, place" |
+  with_package_mode
   }
 
   show_programs() {
-    local db=$1 where=$2
-    {
-      echo "USE $(identifier "$db"); SET character_set_results = binary;"
-      format_rows "$db" "SELECT '%b';\nSHOW CREATE %b \`%b\`;" \
-        "SELECT kind, kind, name $PROGRAMS WHERE $where ORDER BY kind, place" | with_package_mode
-    } | client
+  local db=$1 where=$2
+  {
+  echo "USE $(identifier "$db"); SET character_set_results = binary;"
+  format_rows "$db" "SELECT '%b';\nSHOW CREATE %b \`%b\`;" \
+  "SELECT kind, kind, name $PROGRAMS WHERE $where ORDER BY kind, place" | with_package_mode
+  } | client
   }
 
   print_programs() {
-    local db=$1 where=$2 kind fields
-    show_programs "$db" "$where" | tr '\t' '\037' | while read -r kind && IFS=$'\037' read -ra fields; do
-      print_program "$db" "$kind" "${fields[@]}"
-    done
+  local db=$1 where=$2 kind fields
+  show_programs "$db" "$where" | tr '\t' '\037' | while read -r kind && IFS=$'\037' read -ra fields; do
+  print_program "$db" "$kind" "${fields[@]}"
+  done
   }
 
   print_program() {
-    local db=$1 kind=$2 name=$3 settings="sql_mode = '$4'" text
-    shift 4
-    if [ "$kind" = EVENT ]; then
-      settings+=", time_zone = '$1'"
-      shift
-    fi
-    local escaped=$1 charset=$2 collation=$3 db_collation=$4
-    settings+=", character_set_client = $charset, collation_connection = $collation"
-    printf -v text %b "$escaped"
-    [[ $text == CREATE* ]] ||
-      fail "The user $DB_USER cannot read the routine $db.$name, so it could not put it back. $AS_ROOT"
-    echo "ALTER DATABASE COLLATE $db_collation;"
-    print_definition "$settings" "$text"
-    print_trial "$db" "$kind" "$name" "$settings" "$text" >>rehearsal
+  local db=$1 kind=$2 name=$3 settings="sql_mode = '$4'" text
+  shift 4
+  if [ "$kind" = EVENT ]; then
+  settings+=", time_zone = '$1'"
+  shift
+  fi
+  local escaped=$1 charset=$2 collation=$3 db_collation=$4
+  settings+=", character_set_client = $charset, collation_connection = $collation"
+  printf -v text %b "$escaped"
+  [[ $text == CREATE* ]] ||
+  fail "The user $DB_USER cannot read the routine $db.$name, so it could not put it back. $AS_ROOT"
+  echo "ALTER DATABASE COLLATE $db_collation;"
+  print_definition "$settings" "$text"
+  print_trial "$db" "$kind" "$name" "$settings" "$text" >>rehearsal
   }
 
   print_definition() {
-    local settings=$1 text=$2
-    printf '%s\n' "SET $settings;" 'DELIMITER ;;;;' "$text" ';;;;' 'DELIMITER ;' "SET NAMES utf8mb4, sql_mode = '';"
+  local settings=$1 text=$2
+  printf '%s\n' "SET $settings;" 'DELIMITER ;;;;' "$text" ';;;;' 'DELIMITER ;' "SET NAMES utf8mb4, sql_mode = '';"
   }
 
   print_trial() {
-    local db=$1 kind=$2 name=$3 settings=$4 text=$5
-    [[ $text =~ ^CREATE(\ DEFINER=([\`\"][^\`\"]*[\`\"]@?)+)? ]]
-    local create="${BASH_REMATCH[0]} $kind $PROBE"
-    case $kind in
-      TRIGGER) print_trigger_trial "$db" "$name" "$settings" "$text" "$create" ;;
-      FUNCTION | PROCEDURE)
-        print_definition "$settings" "${text/ $kind ?"$name"?/ $kind $PROBE}"
-        echo "DROP $kind $PROBE;"
-        ;;
-      EVENT) echo "$create ON SCHEDULE EVERY 1 DAY DISABLE DO DO 0; DROP EVENT $PROBE;" ;;
-    esac
+  local db=$1 kind=$2 name=$3 settings=$4 text=$5
+  [[ $text =~ ^CREATE(\ DEFINER=([\`\"][^\`\"]*[\`\"]@?)+)? ]]
+  local create="${BASH_REMATCH[0]} $kind $PROBE"
+  case $kind in
+  TRIGGER) print_trigger_trial "$db" "$name" "$settings" "$text" "$create" ;;
+  FUNCTION | PROCEDURE)
+  print_definition "$settings" "${text/ $kind ?"$name"?/ $kind $PROBE}"
+  echo "DROP $kind $PROBE;"
+  ;;
+  EVENT) echo "$create ON SCHEDULE EVERY 1 DAY DISABLE DO DO 0; DROP EVENT $PROBE;" ;;
+  esac
   }
 
   print_trigger_trial() {
-    local db=$1 name=$2 settings=$3 text=$4 create=$5 row
-    row=$(format_rows "$db" '%b %b\t`%b`' "SELECT action_timing, event_manipulation, event_object_table
-      FROM information_schema.triggers
-      WHERE event_object_schema = database() AND hex(trigger_name) = hex($(literal "$name"))")
-    local event=${row%%$'\t'*} table=${row#*$'\t'}
-    [[ ${text^^} =~ FOR[[:space:]]+EACH[[:space:]]+ROW.* ]]
-    local body=${text: -${#BASH_REMATCH[0]}}
-    echo "CREATE TABLE $PROBE LIKE $table;"
-    print_definition "$settings" "$create $event ON $PROBE $body"
-    echo "DROP TABLE $PROBE;"
+  local db=$1 name=$2 settings=$3 text=$4 create=$5 row
+  row=$(format_rows "$db" '%b %b\t`%b`' "SELECT action_timing, event_manipulation, event_object_table
+  FROM information_schema.triggers
+  WHERE event_object_schema = database() AND hex(trigger_name) = hex($(literal "$name"))")
+  local event=${row%%$'\t'*} table=${row#*$'\t'}
+  [[ ${text^^} =~ FOR[[:space:]]+EACH[[:space:]]+ROW.* ]]
+  local body=${text: -${#BASH_REMATCH[0]}}
+  echo "CREATE TABLE $PROBE LIKE $table;"
+  print_definition "$settings" "$create $event ON $PROBE $body"
+  echo "DROP TABLE $PROBE;"
   }
 
   print_routine_grants() {
-    local db=$1
-    sql_in "$db" "SELECT concat(
-        'GRANT ', replace(proc_priv, 'Grant', 'GRANT OPTION'),
-        ' ON ', p.routine_type, ' ', $(quoted db), '.', $(quoted p.routine_name),
-        ' TO ', quote(user), if(host = '', '', concat('@', quote(host))), ';')
-      FROM mysql.procs_priv p JOIN information_schema.routines r
-        ON hex(concat(routine_schema, '.', lower(r.routine_name), r.routine_type))
-        = hex(concat(db, '.', lower(p.routine_name), p.routine_type))
-      WHERE hex(db) = hex(database()) AND proc_priv <> ''" 2>/dev/null || true
+  local db=$1
+  sql_in "$db" "SELECT concat(
+  'GRANT ', replace(proc_priv, 'Grant', 'GRANT OPTION'),
+  ' ON ', p.routine_type, ' ', $(quoted db), '.', $(quoted p.routine_name),
+  ' TO ', quote(user), if(host = '', '', concat('@', quote(host))), ';')
+  FROM mysql.procs_priv p JOIN information_schema.routines r
+  ON hex(concat(routine_schema, '.', lower(r.routine_name), r.routine_type))
+  = hex(concat(db, '.', lower(p.routine_name), p.routine_type))
+  WHERE hex(db) = hex(database()) AND proc_priv <> ''" 2>/dev/null || true
   }
 mysql/restore.sh: |
   . "${0%/*}/../shared/other-application.sh"
@@ -2622,95 +2622,95 @@ mysql/restore.sh: |
   RENAME_ADVICE="This class cannot restore into another name. For a copy, use another server."
 
   resolve_destination() {
-    local stored named=${DB_NAME:-} noun=databases
-    scan_dump
-    stored=$(stored_databases)
-    if [[ $named =~ ^(mysql|sys|(information|performance)_schema)$ ]]; then named=''; fi
-    choose_destination "$stored" "$named" "${USUAL_DB_NAME:-${OWN_DB_NAME:-}}"
-    if [ -n "$new_name" ]; then reject_destination "$stored" "$new_name"; fi
-    connect_to_primary
-    require_other_identity data_identity
-    if is_one_line "$stored"; then noun=database; fi
-    report_destination "$noun $(listed "$stored") on ${DB_HOST:-localhost}:${DB_PORT:-3306}"
+  local stored named=${DB_NAME:-} noun=databases
+  scan_dump
+  stored=$(stored_databases)
+  if [[ $named =~ ^(mysql|sys|(information|performance)_schema)$ ]]; then named=''; fi
+  choose_destination "$stored" "$named" "${USUAL_DB_NAME:-${OWN_DB_NAME:-}}"
+  if [ -n "$new_name" ]; then reject_destination "$stored" "$new_name"; fi
+  connect_to_primary
+  require_other_identity data_identity
+  if is_one_line "$stored"; then noun=database; fi
+  report_destination "$noun $(listed "$stored") on ${DB_HOST:-localhost}:${DB_PORT:-3306}"
   }
 
   undo_with_accounts() {
-    undo_restore
-    drop_new_accounts
+  undo_restore
+  drop_new_accounts
   }
 
   check_destination() {
-    uses_journals || return 0
-    on_failure undo_with_accounts
-    at_end drop_own_objects
+  uses_journals || return 0
+  on_failure undo_with_accounts
+  at_end drop_own_objects
 
-    claim_databases
+  claim_databases
 
-    check_room
-    begin_accounts
-    check_target "$account"
-    each_database draft_journal
+  check_room
+  begin_accounts
+  check_target "$account"
+  each_database draft_journal
   }
 
   load_backup() {
-    load_databases ''
-    finish_accounts
-    warn_of_missing_users
+  load_databases ''
+  finish_accounts
+  warn_of_missing_users
   }
 
   run_steps
 mysql/rewrite.awk: |
   
   function print_with_defaults(   parts, count, i, separator, bare, in_string, column) {
-    count = split(substr($0, 2, length($0) - 3), parts, ",")
-    for (i = 1; i <= count; i++) {
-      separator = (i > 1 ? "," : "(")
-      if (!in_string) column++
-      if (!(column in generated)) printf "%s%s", separator, parts[i]
-      else if (!in_string) printf "%sDEFAULT", separator
-      bare = parts[i]
-      gsub(/\\./, "", bare)
-      in_string = (in_string + gsub(/'/, "", bare)) % 2
-    }
-    print substr($0, length($0) - 1)
+  count = split(substr($0, 2, length($0) - 3), parts, ",")
+  for (i = 1; i <= count; i++) {
+  separator = (i > 1 ? "," : "(")
+  if (!in_string) column++
+  if (!(column in generated)) printf "%s%s", separator, parts[i]
+  else if (!in_string) printf "%sDEFAULT", separator
+  bare = parts[i]
+  gsub(/\\./, "", bare)
+  in_string = (in_string + gsub(/'/, "", bare)) % 2
+  }
+  print substr($0, length($0) - 1)
   }
 
   is_row && !has_generated { print; next }
 
   is_row {
-    at = index($0, " VALUES (")
-    if (/^INSERT/ && at) {
-      print substr($0, 1, at + 6)
-      $0 = substr($0, at + 8)
-    }
-    if (/^\(.*\)[,;]$/) print_with_defaults()
-    else print
-    next
+  at = index($0, " VALUES (")
+  if (/^INSERT/ && at) {
+  print substr($0, 1, at + 6)
+  $0 = substr($0, at + 8)
+  }
+  if (/^\(.*\)[,;]$/) print_with_defaults()
+  else print
+  next
   }
 
   !in_program && /^CREATE TABLE / {
-    columns = 0
-    has_generated = 0
-    split("", generated)
+  columns = 0
+  has_generated = 0
+  split("", generated)
   }
   !in_program && /^  `/ {
-    columns++
-    if (engine != ENVIRON["FORMAT"] && / GENERATED ALWAYS AS /) {
-      generated[columns] = 1
-      has_generated = 1
-    }
+  columns++
+  if (engine != ENVIRON["FORMAT"] && / GENERATED ALWAYS AS /) {
+  generated[columns] = 1
+  has_generated = 1
+  }
   }
 
   !in_program && /^(\/\*!40000 DROP DATABASE|LOCK TABLES) / { next }
 
   !in_program && sub(/^CREATE DATABASE \/\*!32312 IF NOT EXISTS\*\//, "ALTER DATABASE") {
-    print "/*M!100500 ALTER DATABASE " quoted_db " COMMENT '' */;"
+  print "/*M!100500 ALTER DATABASE " quoted_db " COMMENT '' */;"
   }
 
   ENVIRON["IMITATED"] != "" {
-    clause = "DEFINER=" ENVIRON["IMITATED"]
-    at = index($0, clause)
-    if (at) $0 = substr($0, 1, at - 1) "DEFINER=CURRENT_USER" substr($0, at + length(clause))
+  clause = "DEFINER=" ENVIRON["IMITATED"]
+  at = index($0, clause)
+  if (at) $0 = substr($0, 1, at - 1) "DEFINER=CURRENT_USER" substr($0, at + length(clause))
   }
 
   { print }
@@ -2721,83 +2721,83 @@ mysql/room.sh: |
   sum_of() { awk -F '\t' -v column="$1" '{ total += $column } END { printf "%.0f\n", total }'; }
 
   guess_log_bytes() {
-    local data=$1
-    if [ -n "${stated_capacity:-}" ]; then
-      echo "$data"
-      return
-    fi
-    sql "SHOW GLOBAL STATUS; SHOW GLOBAL VARIABLES LIKE 'binlog_expire_logs_seconds'" | awk -v data="$data" '
-      { value[$1] = $2 }
-      END {
-        bytes = ("Binlog_bytes_written" in value) ? value["Binlog_bytes_written"] : value["Innodb_os_log_written"]
-        retention = value["binlog_expire_logs_seconds"]
-        if (retention > 0 && retention < value["Uptime"]) bytes *= retention / value["Uptime"]
-        printf "%.0f\n", (bytes > data ? bytes : data)
-      }'
+  local data=$1
+  if [ -n "${stated_capacity:-}" ]; then
+  echo "$data"
+  return
+  fi
+  sql "SHOW GLOBAL STATUS; SHOW GLOBAL VARIABLES LIKE 'binlog_expire_logs_seconds'" | awk -v data="$data" '
+  { value[$1] = $2 }
+  END {
+  bytes = ("Binlog_bytes_written" in value) ? value["Binlog_bytes_written"] : value["Innodb_os_log_written"]
+  retention = value["binlog_expire_logs_seconds"]
+  if (retention > 0 && retention < value["Uptime"]) bytes *= retention / value["Uptime"]
+  printf "%.0f\n", (bytes > data ? bytes : data)
+  }'
   }
 
   used_bytes() {
-    local has_log=$1 data files logs redo spaces=innodb_sys_tablespaces setting=innodb_log_file_size
-    if [ "$engine" = mysql ]; then
-      spaces=innodb_tablespaces
-      setting=innodb_redo_log_capacity
-    fi
-    if files=$(sql "SELECT file_size FROM information_schema.$spaces" 2>error | sum_of 1); then
-      data=$(sql "SELECT data_length + index_length $USER_TABLES AND engine <> 'InnoDB'" | sum_of 1)
-    else
-      format_rows '' 'ANALYZE LOCAL TABLE `%b`.`%b`;' "SELECT table_schema, table_name $USER_TABLES
-        AND engine = 'InnoDB'" | client --force >error 2>&1 || true
-      data=$(sql "SELECT data_length + index_length + data_free + 98304 $USER_TABLES" | sum_of 1)
-      files=$((64 * MIB))
-    fi
-    if ! logs=$(sql 'SHOW BINARY LOGS' 2>error | sum_of 2); then
-      logs=$(guess_log_bytes "$data")
-      logs=$((has_log * logs))
-    fi
-    redo=$(sql "SHOW GLOBAL VARIABLES LIKE '$setting'" | sum_of 2)
-    echo $((data + files + logs + redo + 32 * MIB))
+  local has_log=$1 data files logs redo spaces=innodb_sys_tablespaces setting=innodb_log_file_size
+  if [ "$engine" = mysql ]; then
+  spaces=innodb_tablespaces
+  setting=innodb_redo_log_capacity
+  fi
+  if files=$(sql "SELECT file_size FROM information_schema.$spaces" 2>error | sum_of 1); then
+  data=$(sql "SELECT data_length + index_length $USER_TABLES AND engine <> 'InnoDB'" | sum_of 1)
+  else
+  format_rows '' 'ANALYZE LOCAL TABLE `%b`.`%b`;' "SELECT table_schema, table_name $USER_TABLES
+  AND engine = 'InnoDB'" | client --force >error 2>&1 || true
+  data=$(sql "SELECT data_length + index_length + data_free + 98304 $USER_TABLES" | sum_of 1)
+  files=$((64 * MIB))
+  fi
+  if ! logs=$(sql 'SHOW BINARY LOGS' 2>error | sum_of 2); then
+  logs=$(guess_log_bytes "$data")
+  logs=$((has_log * logs))
+  fi
+  redo=$(sql "SHOW GLOBAL VARIABLES LIKE '$setting'" | sum_of 2)
+  echo $((data + files + logs + redo + 32 * MIB))
   }
 
   needed_bytes() {
-    local has_log=$1 text overhead recorded tables
-    text=$(indexed text)
-    overhead=$(indexed overhead)
-    recorded=$(indexed size | awk -F '\t' 'ENVIRON["DATABASE"] ~ /^[*]?$/ || ENVIRON["DATABASE"] == $2' | sum_of 1)
-    if ((recorded > text / 2)); then
-      tables=$((text + overhead))
-    else
-      tables=$((text * 3 / 2 + overhead))
-    fi
-    if ((recorded > tables)); then tables=$recorded; fi
-    echo $((tables * 3 / 2 + has_log * text * 5 / 4 + 16 * MIB))
+  local has_log=$1 text overhead recorded tables
+  text=$(indexed text)
+  overhead=$(indexed overhead)
+  recorded=$(indexed size | awk -F '\t' 'ENVIRON["DATABASE"] ~ /^[*]?$/ || ENVIRON["DATABASE"] == $2' | sum_of 1)
+  if ((recorded > text / 2)); then
+  tables=$((text + overhead))
+  else
+  tables=$((text * 3 / 2 + overhead))
+  fi
+  if ((recorded > tables)); then tables=$recorded; fi
+  echo $((tables * 3 / 2 + has_log * text * 5 / 4 + 16 * MIB))
   }
 
   check_room() {
-    local capacity=${stated_capacity:-${declared_capacity:-}} has_log used needed missing
-    if [ -z "$capacity" ]; then
-      echo "${UNKNOWN_CAPACITY:-}"
-      return
-    fi
-    has_log=$(sql 'SELECT @@log_bin + 0')
-    used=$(used_bytes "$has_log")
-    needed=$(needed_bytes "$has_log")
-    missing=$((used + needed - capacity))
-    if ((missing > 0)); then
-      fail "The restore needs about $((needed / MIB)) MiB." \
-        "The server uses about $((used / MIB)) of $((capacity / MIB)) MiB," \
-        "so $((missing / MIB + 1)) MiB of room are missing." \
-        'Free some space, or enlarge the volume. If it has the room, state its size with --parameter capacity.'
-    fi
+  local capacity=${stated_capacity:-${declared_capacity:-}} has_log used needed missing
+  if [ -z "$capacity" ]; then
+  echo "${UNKNOWN_CAPACITY:-}"
+  return
+  fi
+  has_log=$(sql 'SELECT @@log_bin + 0')
+  used=$(used_bytes "$has_log")
+  needed=$(needed_bytes "$has_log")
+  missing=$((used + needed - capacity))
+  if ((missing > 0)); then
+  fail "The restore needs about $((needed / MIB)) MiB." \
+  "The server uses about $((used / MIB)) of $((capacity / MIB)) MiB," \
+  "so $((missing / MIB + 1)) MiB of room are missing." \
+  'Free some space, or enlarge the volume. If it has the room, state its size with --parameter capacity.'
+  fi
   }
 mysql/select.awk: |
   
   !in_program && /^-- Current Database: `/ {
-    wanted = ENVIRON["DATABASE"] ""
-    skip = (wanted != "" && wanted != "*" && wanted != db)
-    if (db == "mysql" && !skip && !as_written) {
-      skip = 1
-      print "" >"has-system"
-    }
+  wanted = ENVIRON["DATABASE"] ""
+  skip = (wanted != "" && wanted != "*" && wanted != db)
+  if (db == "mysql" && !skip && !as_written) {
+  skip = 1
+  print "" >"has-system"
+  }
   }
 
   skip { next }
@@ -2809,9 +2809,9 @@ mysql/session.sh: |
   COMMON_OPTIONS=(--default-character-set=utf8mb4 --max-allowed-packet=1G)
   CLIENT_OPTIONS=(--connect-timeout=30 --skip-reconnect --binary-mode --comments --skip-column-names)
   if [ "$FORMAT" = mariadb ]; then
-    CLIENT_OPTIONS+=(--skip-print-query-on-error)
+  CLIENT_OPTIONS+=(--skip-print-query-on-error)
   else
-    COMMON_OPTIONS+=(--get-server-public-key)
+  COMMON_OPTIONS+=(--get-server-public-key)
   fi
 
   SERVER_IDENTITY="sha2(concat_ws(' ', hex(@@hostname), @@port, @@server_id, hex(@@datadir)), 256)"
@@ -2819,20 +2819,20 @@ mysql/session.sh: |
   any_client() { "$FORMAT" "${server[@]}" "${COMMON_OPTIONS[@]}" "${CLIENT_OPTIONS[@]}" "$@"; }
 
   choose_server() {
-    local answer cluster schema=performance_schema
-    answer=$(any_client <<<"SELECT $SERVER_IDENTITY, version(); SHOW GLOBAL STATUS LIKE 'wsrep_cluster_state_uuid'") ||
-      return
-    cluster=$(sed -n 's/^wsrep_cluster_state_uuid\t\(.*[1-9a-f].*\)/\1/p' <<<"$answer")
-    if [ -z "$cluster" ]; then
-      local identity=${answer%%$'\t'*}
-      is_other="$SERVER_IDENTITY <> '$identity'"
-      on_connect=''
-      return
-    fi
-    if [[ $answer == *MariaDB* ]]; then schema=information_schema; fi
-    is_other="NOT EXISTS (SELECT 1 FROM $schema.global_status
-      WHERE variable_name = 'wsrep_cluster_state_uuid' AND variable_value = '$cluster')"
-    on_connect=', wsrep_sync_wait = 15'
+  local answer cluster schema=performance_schema
+  answer=$(any_client <<<"SELECT $SERVER_IDENTITY, version(); SHOW GLOBAL STATUS LIKE 'wsrep_cluster_state_uuid'") ||
+  return
+  cluster=$(sed -n 's/^wsrep_cluster_state_uuid\t\(.*[1-9a-f].*\)/\1/p' <<<"$answer")
+  if [ -z "$cluster" ]; then
+  local identity=${answer%%$'\t'*}
+  is_other="$SERVER_IDENTITY <> '$identity'"
+  on_connect=''
+  return
+  fi
+  if [[ $answer == *MariaDB* ]]; then schema=information_schema; fi
+  is_other="NOT EXISTS (SELECT 1 FROM $schema.global_status
+  WHERE variable_name = 'wsrep_cluster_state_uuid' AND variable_value = '$cluster')"
+  on_connect=', wsrep_sync_wait = 15'
   }
 
   stay_on_writable_server() { is_other="($is_other) OR concat(@@read_only) NOT IN ('0', 'OFF')"; }
@@ -2840,18 +2840,18 @@ mysql/session.sh: |
   server_check() { echo "(SELECT 1 UNION SELECT 2 FROM DUAL WHERE $is_other)" | tr '\n' ' '; }
 
   client_missed() {
-    local errors=$2
-    [[ $errors =~ (^|$'\n')'ERROR 1242 (21000): ' ]]
+  local errors=$2
+  [[ $errors =~ (^|$'\n')'ERROR 1242 (21000): ' ]]
   }
 
   client() { until_reached client_missed any_client --init-command="SET @checked = $(server_check)$on_connect" "$@"; }
 mysql/settings.sh: |
   
   only_load_settings() {
-    local names='max_allowed_packet|lower_case_table_names|sql_mode|secure_timestamp|explicit_defaults_for_timestamp'
-    names+='|log_bin|log_bin_trust_function_creators|binlog_format|sql_require_primary_key'
-    names+='|innodb_(page_size|strict_mode|default_row_format|force_primary_key)'
-    grep -E "^($names)"$'\t'
+  local names='max_allowed_packet|lower_case_table_names|sql_mode|secure_timestamp|explicit_defaults_for_timestamp'
+  names+='|log_bin|log_bin_trust_function_creators|binlog_format|sql_require_primary_key'
+  names+='|innodb_(page_size|strict_mode|default_row_format|force_primary_key)'
+  grep -E "^($names)"$'\t'
   }
 mysql/sql.sh: |
   . "${0%/*}/../shared/fail.sh"
@@ -2865,9 +2865,9 @@ mysql/sql.sh: |
   relaxed_checks='/*!80400 , restrict_fk_on_non_standard_key = 0 */'
 
   cause() {
-    { grep -a ^ERROR error || tail -n 1 error; } |
-      sed -E '1!d; s/ \([0-9A-Z]{5}\)( at line [0-9]+)?//; s/\.$//' |
-      cut -c -220
+  { grep -a ^ERROR error || tail -n 1 error; } |
+  sed -E '1!d; s/ \([0-9A-Z]{5}\)( at line [0-9]+)?//; s/\.$//' |
+  cut -c -220
   }
 
   identifier() { printf '`%s`' "${1//\`/\`\`}"; }
@@ -2875,41 +2875,41 @@ mysql/sql.sh: |
   quoted() { printf "concat('\`', replace(%s, '\`', '\`\`'), '\`')" "$1"; }
 
   literal() {
-    local encoded
-    encoded=$(printf %s "$1" | base64 -w0)
-    echo "convert(from_base64('$encoded') USING utf8mb4)"
+  local encoded
+  encoded=$(printf %s "$1" | base64 -w0)
+  echo "convert(from_base64('$encoded') USING utf8mb4)"
   }
 
   session_start() {
-    local db=$1
-    echo "SET NAMES utf8mb4, sql_mode = '', autocommit = 1, foreign_key_checks = 0, group_concat_max_len = 1073741824,
-    lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS:-30} /*M!100304 , system_versioning_alter_history = KEEP */
-    $relaxed_checks;"
-    if [ "${engine:-}" = mysql ]; then echo '/*!80003 SET information_schema_stats_expiry = 0 */;'; fi
-    if [ -n "$db" ]; then echo "USE $(identifier "$db");"; fi
+  local db=$1
+  echo "SET NAMES utf8mb4, sql_mode = '', autocommit = 1, foreign_key_checks = 0, group_concat_max_len = 1073741824,
+  lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS:-30} /*M!100304 , system_versioning_alter_history = KEEP */
+  $relaxed_checks;"
+  if [ "${engine:-}" = mysql ]; then echo '/*!80003 SET information_schema_stats_expiry = 0 */;'; fi
+  if [ -n "$db" ]; then echo "USE $(identifier "$db");"; fi
   }
 
   snapshot_start() {
-    session_start ''
-    echo '/*M!100101 SET max_statement_time = 0 */ /*!50708 SET max_execution_time = 0 */;
-      SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; START TRANSACTION WITH CONSISTENT SNAPSHOT;'
+  session_start ''
+  echo '/*M!100101 SET max_statement_time = 0 */ /*!50708 SET max_execution_time = 0 */;
+  SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; START TRANSACTION WITH CONSISTENT SNAPSHOT;'
   }
 
   sql_in() {
-    local db=$1
-    {
-      session_start "$db"
-      if [ $# = 1 ]; then cat; else printf '%s\n' "$2"; fi
-    } | client --raw
+  local db=$1
+  {
+  session_start "$db"
+  if [ $# = 1 ]; then cat; else printf '%s\n' "$2"; fi
+  } | client --raw
   }
 
   sql() { sql_in '' "$@"; }
 
   format_rows() {
-    local db=$1 template=$2 query=$3 fields
-    { session_start "$db" && echo "$query"; } | client | while IFS=$'\t' read -ra fields; do
-      printf "$template\n" "${fields[@]//\`/\`\`}"
-    done
+  local db=$1 template=$2 query=$3 fields
+  { session_start "$db" && echo "$query"; } | client | while IFS=$'\t' read -ra fields; do
+  printf "$template\n" "${fields[@]//\`/\`\`}"
+  done
   }
 mysql/stages.sh: |
   . "${0%/*}/../shared/restore-frame.sh"
@@ -2926,142 +2926,142 @@ mysql/stages.sh: |
   uses_journals() { has_whole_databases && [ ${#databases[@]} != 0 ]; }
 
   describe_resumed() {
-    local names
-    names=$(printf '%s\n' "${resumed[@]}")
-    echo "An earlier restore of $(listed "$names") was interrupted." \
-      'This one first put back the data from before it, which discarded all writes since.'
+  local names
+  names=$(printf '%s\n' "${resumed[@]}")
+  echo "An earlier restore of $(listed "$names") was interrupted." \
+  'This one first put back the data from before it, which discarded all writes since.'
   }
 
   stage_old_data() {
-    if [ ${#resumed[@]} = 0 ]; then
-      stage unchanged
-    else
-      stage partly-changed "The Backup was not loaded. $(describe_resumed)"
-    fi
+  if [ ${#resumed[@]} = 0 ]; then
+  stage unchanged
+  else
+  stage partly-changed "The Backup was not loaded. $(describe_resumed)"
+  fi
   }
 
   stage_half_done() { stage partly-changed "$1 $(how_to_recover)"; }
 
   claim() {
-    local db=$1
-    require_privileges "$db"
-    if ! sql_in "$db" 'DO 0' 2>error; then
-      sql "CREATE DATABASE $(identifier "$db")" 2>error || explain "The database $db cannot be created"
-      created+=("$db")
-    elif is_half_restored "$db"; then
-      stage_half_done 'An earlier restore is half done.'
-      require_own_journal "$db"
-      put_back "$db"
-      resumed+=("$db")
-      stage_old_data
-    fi
-    claimed+=("$db")
-    clean_up "$db"
+  local db=$1
+  require_privileges "$db"
+  if ! sql_in "$db" 'DO 0' 2>error; then
+  sql "CREATE DATABASE $(identifier "$db")" 2>error || explain "The database $db cannot be created"
+  created+=("$db")
+  elif is_half_restored "$db"; then
+  stage_half_done 'An earlier restore is half done.'
+  require_own_journal "$db"
+  put_back "$db"
+  resumed+=("$db")
+  stage_old_data
+  fi
+  claimed+=("$db")
+  clean_up "$db"
   }
 
   allow_wide_tables() {
-    local replicas
-    replicas=$(sql "SET innodb_strict_mode = 0;
-      SELECT count(*) FROM information_schema.processlist WHERE command LIKE 'Binlog Dump%';
-      SHOW GLOBAL STATUS WHERE variable_name IN ('Slaves_connected', 'wsrep_cluster_size')" 2>error) || return 0
-    if [[ $replicas != *[1-9]* ]]; then relaxed_checks+=', innodb_strict_mode = 0'; fi
+  local replicas
+  replicas=$(sql "SET innodb_strict_mode = 0;
+  SELECT count(*) FROM information_schema.processlist WHERE command LIKE 'Binlog Dump%';
+  SHOW GLOBAL STATUS WHERE variable_name IN ('Slaves_connected', 'wsrep_cluster_size')" 2>error) || return 0
+  if [[ $replicas != *[1-9]* ]]; then relaxed_checks+=', innodb_strict_mode = 0'; fi
   }
 
   claim_databases() {
-    allow_wide_tables
-    lock_databases
-    uninterrupted each_database claim
-    if [ ${#resumed[@]} != 0 ]; then remark warning "$(describe_resumed)"; fi
+  allow_wide_tables
+  lock_databases
+  uninterrupted each_database claim
+  if [ ${#resumed[@]} != 0 ]; then remark warning "$(describe_resumed)"; fi
   }
 
   set_aside() {
-    opened=("${databases[@]}")
-    stage_half_done 'The old tables may be set aside.'
-    open_journals
-    print_for_sequences 'CREATE SEQUENCE & NOCACHE' | sql
-    each_database free_names
-    print_for_sequences 'DROP SEQUENCE &' | sql
+  opened=("${databases[@]}")
+  stage_half_done 'The old tables may be set aside.'
+  open_journals
+  print_for_sequences 'CREATE SEQUENCE & NOCACHE' | sql
+  each_database free_names
+  print_for_sequences 'DROP SEQUENCE &' | sql
   }
 
   send_statements() {
-    local imitated=$1 needed limit
-    needed=$(packet_needed)
-    limit=$(sql 'SELECT @@global.max_allowed_packet') || return
-    local setup="SET autocommit = 1, lock_wait_timeout = 600 /*M!100101 , max_statement_time = 0 */ $relaxed_checks;"
-    if [ "$needed" -gt "$limit" ]; then
-      sql "SET GLOBAL max_allowed_packet = $needed" || return
-      setup="SET GLOBAL max_allowed_packet = $limit; $setup"
-    fi
-    {
-      echo "$setup"
-      print_statements "$imitated"
-    } | client --raw
+  local imitated=$1 needed limit
+  needed=$(packet_needed)
+  limit=$(sql 'SELECT @@global.max_allowed_packet') || return
+  local setup="SET autocommit = 1, lock_wait_timeout = 600 /*M!100101 , max_statement_time = 0 */ $relaxed_checks;"
+  if [ "$needed" -gt "$limit" ]; then
+  sql "SET GLOBAL max_allowed_packet = $needed" || return
+  setup="SET GLOBAL max_allowed_packet = $limit; $setup"
+  fi
+  {
+  echo "$setup"
+  print_statements "$imitated"
+  } | client --raw
   }
 
   load_dump() {
-    local imitated=$1 text
-    stage_half_done 'The restore is half done.'
-    send_statements "$imitated" >output 2>error || explain 'The dump does not load'
-    sed -n 's/^warning: //p' output | while IFS= read -r text; do remark warning "$text"; done
-    client --force <routine-grants 2>error || true
+  local imitated=$1 text
+  stage_half_done 'The restore is half done.'
+  send_statements "$imitated" >output 2>error || explain 'The dump does not load'
+  sed -n 's/^warning: //p' output | while IFS= read -r text; do remark warning "$text"; done
+  client --force <routine-grants 2>error || true
   }
 
   restore_system() {
-    stage partly-changed 'The database mysql may be partly restored, and all others are restored.' \
-      'Run the restore again before the server restarts.'
-    load_as_written mysql 2>error || fail "The database mysql does not load: $(cause)."
+  stage partly-changed 'The database mysql may be partly restored, and all others are restored.' \
+  'Run the restore again before the server restarts.'
+  load_as_written mysql 2>error || fail "The database mysql does not load: $(cause)."
   }
 
   confirm() {
-    on_failure :
-    stage_half_done 'The Backup is loaded, but not confirmed.'
-    close_journals
-    if [ -f has-system ]; then restore_system; fi
-    stage restored "The Backup is loaded. Drop any tables and views ${OWN}_*, or run the restore again."
+  on_failure :
+  stage_half_done 'The Backup is loaded, but not confirmed.'
+  close_journals
+  if [ -f has-system ]; then restore_system; fi
+  stage restored "The Backup is loaded. Drop any tables and views ${OWN}_*, or run the restore again."
   }
 
   restore_as_written() {
-    stage partly-changed 'The dump does not replace whole databases, so the target may be partly restored.' \
-      'Run the restore again.'
-    load_as_written "${DATABASE:-}" 2>error || fail "The dump does not load: $(cause)."
-    stage restored
-    echo 'note: The dump was loaded as it is written.' \
-      'For an exact and atomic restore, dump with --add-drop-database --databases.' >&2
+  stage partly-changed 'The dump does not replace whole databases, so the target may be partly restored.' \
+  'Run the restore again.'
+  load_as_written "${DATABASE:-}" 2>error || fail "The dump does not load: $(cause)."
+  stage restored
+  echo 'note: The dump was loaded as it is written.' \
+  'For an exact and atomic restore, dump with --add-drop-database --databases.' >&2
   }
 
   load_databases() {
-    local imitated=$1
-    if ! has_whole_databases; then
-      restore_as_written
-      return
-    fi
-    if uses_journals; then
-      set_aside
-      load_dump "$imitated"
-    fi
-    uninterrupted confirm
+  local imitated=$1
+  if ! has_whole_databases; then
+  restore_as_written
+  return
+  fi
+  if uses_journals; then
+  set_aside
+  load_dump "$imitated"
+  fi
+  uninterrupted confirm
   }
 
   undo_restore() {
-    local db is_whole=true
-    if was_cancelled; then end_sessions; fi
-    for db in "${opened[@]}"; do roll_back "$db" || is_whole=false; done
-    if ! $is_whole; then return; fi
-    if [ ${#opened[@]} != 0 ]; then stage_old_data; fi
-    drop_own_objects
-    for db in "${created[@]}"; do
-      if ! sql "DROP DATABASE $(identifier "$db")" 2>error && [ "$(current_outcome)" = unchanged ]; then
-        stage unchanged "The data was not changed. The new, empty database $db may be left."
-      fi
-    done
+  local db is_whole=true
+  if was_cancelled; then end_sessions; fi
+  for db in "${opened[@]}"; do roll_back "$db" || is_whole=false; done
+  if ! $is_whole; then return; fi
+  if [ ${#opened[@]} != 0 ]; then stage_old_data; fi
+  drop_own_objects
+  for db in "${created[@]}"; do
+  if ! sql "DROP DATABASE $(identifier "$db")" 2>error && [ "$(current_outcome)" = unchanged ]; then
+  stage unchanged "The data was not changed. The new, empty database $db may be left."
+  fi
+  done
   }
 
   drop_own_objects() {
-    local db
-    for db in "${claimed[@]}"; do
-      clean_up "$db" 2>error || echo "warning: Drop the tables and views ${OWN}_* of $db: $(cause)." >&2
-    done
-    claimed=()
+  local db
+  for db in "${claimed[@]}"; do
+  clean_up "$db" 2>error || echo "warning: Drop the tables and views ${OWN}_* of $db: $(cause)." >&2
+  done
+  claimed=()
   }
 mysql/test-server.sh: |
   . "${0%/*}/../mysql/settings.sh"
@@ -3069,116 +3069,116 @@ mysql/test-server.sh: |
   . "${0%/*}/../shared/sql-check.sh"
 
   use_login() {
-    DB_USER=$1
-    server=(--no-defaults --socket="$PWD/socket" --user="$DB_USER")
-    if [ "$FORMAT" = mariadb ]; then server+=(--skip-ssl-verify-server-cert); fi
+  DB_USER=$1
+  server=(--no-defaults --socket="$PWD/socket" --user="$DB_USER")
+  if [ "$FORMAT" = mariadb ]; then server+=(--skip-ssl-verify-server-cert); fi
   }
 
   fail_to_start() { fail "$(grep -i error server.log)"; }
 
   initialize() {
-    if [ "$FORMAT" = mariadb ]; then
-      mariadb-install-db "$@" --innodb-force-primary-key=0 --auth-root-authentication-method=normal --skip-test-db --force
-    else
-      mysqld "$@" --initialize-insecure
-    fi
+  if [ "$FORMAT" = mariadb ]; then
+  mariadb-install-db "$@" --innodb-force-primary-key=0 --auth-root-authentication-method=normal --skip-test-db --force
+  else
+  mysqld "$@" --initialize-insecure
+  fi
   }
 
   buffer_pool_size() {
-    local limit size
-    limit=$(($(pod_memory) / 1048576))
-    size=$(indexed size | awk '{ bytes += $1 } END { printf "%.0f", 512 + 2 * bytes / 1048576 }')
-    if ((size > limit / 2)); then size=$((limit / 2)); fi
-    if ((size > limit - 512)); then size=$((limit - 512)); fi
-    echo $((size > 128 ? size / 128 * 128 : 128))
+  local limit size
+  limit=$(($(pod_memory) / 1048576))
+  size=$(indexed size | awk '{ bytes += $1 } END { printf "%.0f", 512 + 2 * bytes / 1048576 }')
+  if ((size > limit / 2)); then size=$((limit / 2)); fi
+  if ((size > limit - 512)); then size=$((limit - 512)); fi
+  echo $((size > 128 ? size / 128 * 128 : 128))
   }
 
   start_server() {
-    local name value log=(--skip-log-bin) settings=(--no-defaults --datadir="$PWD/data" --tmpdir="$PWD")
-    settings+=(--innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite)
-    indexed setting | only_load_settings >settings || true
-    while read -r name value; do
-      if [ "$name" != log_bin ]; then
-        settings+=("--loose-$name=$value")
-      elif [ "$value" = ON ]; then
-        log=(--log-bin=binlog --server-id=1 --binlog-do-db="$OWN")
-      fi
-    done <settings
-    if [ "$FORMAT" != mariadb ]; then settings+=(--secure-file-priv=NULL --performance-schema=OFF --loose-mysqlx=OFF); fi
+  local name value log=(--skip-log-bin) settings=(--no-defaults --datadir="$PWD/data" --tmpdir="$PWD")
+  settings+=(--innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite)
+  indexed setting | only_load_settings >settings || true
+  while read -r name value; do
+  if [ "$name" != log_bin ]; then
+  settings+=("--loose-$name=$value")
+  elif [ "$value" = ON ]; then
+  log=(--log-bin=binlog --server-id=1 --binlog-do-db="$OWN")
+  fi
+  done <settings
+  if [ "$FORMAT" != mariadb ]; then settings+=(--secure-file-priv=NULL --performance-schema=OFF --loose-mysqlx=OFF); fi
 
-    initialize "${settings[@]}" >server.log 2>&1 || fail_to_start
-    "${FORMAT}d" "${settings[@]}" "${log[@]}" --socket="$PWD/socket" --pid-file="$PWD/pid" \
-      --innodb-buffer-pool-size="$(buffer_pool_size)M" --loose-innodb-buffer-pool-instances=1 \
-      --skip-networking --event-scheduler=OFF >server.log 2>&1 &
-    pid=$!
-    trap 'kill -9 $pid' EXIT
-    disown
-    wait_for_server
+  initialize "${settings[@]}" >server.log 2>&1 || fail_to_start
+  "${FORMAT}d" "${settings[@]}" "${log[@]}" --socket="$PWD/socket" --pid-file="$PWD/pid" \
+  --innodb-buffer-pool-size="$(buffer_pool_size)M" --loose-innodb-buffer-pool-instances=1 \
+  --skip-networking --event-scheduler=OFF >server.log 2>&1 &
+  pid=$!
+  trap 'kill -9 $pid' EXIT
+  disown
+  wait_for_server
   }
 
   wait_for_server() {
-    use_login root
-    until any_client <<<'DO 0' 2>error; do
-      if ! kill -0 "$pid" 2>error; then
-        trap - EXIT
-        fail_to_start
-      fi
-      sleep 0.2
-    done
+  use_login root
+  until any_client <<<'DO 0' 2>error; do
+  if ! kill -0 "$pid" 2>error; then
+  trap - EXIT
+  fail_to_start
+  fi
+  sleep 0.2
+  done
   }
 
   print_definers() {
-    local definer
-    indexed definer | while read -r definer; do
-      if [[ $definer == *@* ]]; then echo "CREATE USER $definer;"; else echo "CREATE ROLE $definer;"; fi
-      echo "GRANT ALL ON *.* TO $definer;"
-    done
+  local definer
+  indexed definer | while read -r definer; do
+  if [[ $definer == *@* ]]; then echo "CREATE USER $definer;"; else echo "CREATE ROLE $definer;"; fi
+  echo "GRANT ALL ON *.* TO $definer;"
+  done
   }
 
   print_time_zones() {
-    local zone
-    indexed zone | while read -r zone; do
-      echo "INSERT INTO mysql.time_zone () VALUES ();
-        INSERT INTO mysql.time_zone_name VALUES ($zone, last_insert_id());
-        INSERT INTO mysql.time_zone_transition_type (time_zone_id, transition_type_id) VALUES (last_insert_id(), 0);"
-    done
+  local zone
+  indexed zone | while read -r zone; do
+  echo "INSERT INTO mysql.time_zone () VALUES ();
+  INSERT INTO mysql.time_zone_name VALUES ($zone, last_insert_id());
+  INSERT INTO mysql.time_zone_transition_type (time_zone_id, transition_type_id) VALUES (last_insert_id(), 0);"
+  done
   }
 
   print_test_user() {
-    echo "CREATE USER $OWN@localhost;"
-    indexed grant | awk -F '\t' -v user="$OWN@localhost" '{
-      count = split($1, privileges, ",")
-      for (i = 1; i <= count; i++) print "GRANT", privileges[i], "ON", $2, "TO", user ";"
-    }'
+  echo "CREATE USER $OWN@localhost;"
+  indexed grant | awk -F '\t' -v user="$OWN@localhost" '{
+  count = split($1, privileges, ",")
+  for (i = 1; i <= count; i++) print "GRANT", privileges[i], "ON", $2, "TO", user ";"
+  }'
   }
 
   imitate_source() {
-    {
-      print_definers
-      print_time_zones
-      print_test_user
-    } | any_client --force 2>error || true
+  {
+  print_definers
+  print_time_zones
+  print_test_user
+  } | any_client --force 2>error || true
   }
 
   log_in() {
-    imitated=''
-    indexed grant >grants
-    if is_indexed engine "$FORMAT" && may CREATE "${databases[0]:-}"; then
-      imitated=$(indexed account)
-      use_login "$OWN"
-      DB_USER=$imitated
-    else
-      echo 'note: The test ran as root. A restore needs a user that may create everything in the Backup.' >&2
-    fi
-    choose_server 2>error || fail "$(cause)"
-    read_account
+  imitated=''
+  indexed grant >grants
+  if is_indexed engine "$FORMAT" && may CREATE "${databases[0]:-}"; then
+  imitated=$(indexed account)
+  use_login "$OWN"
+  DB_USER=$imitated
+  else
+  echo 'note: The test ran as root. A restore needs a user that may create everything in the Backup.' >&2
+  fi
+  choose_server 2>error || fail "$(cause)"
+  read_account
   }
 
   run_check() {
-    local options=()
-    if [ ${#databases[@]} = 1 ]; then options=(--database="${databases[0]}"); fi
-    print_check | client "${options[@]}" >answers 2>error || fail "The check failed: $(cause)"
-    judge_check answers "${databases[0]}.TABLE"
+  local options=()
+  if [ ${#databases[@]} = 1 ]; then options=(--database="${databases[0]}"); fi
+  print_check | client "${options[@]}" >answers 2>error || fail "The check failed: $(cause)"
+  judge_check answers "${databases[0]}.TABLE"
   }
 mysql/test.sh: |
   . "${0%/*}/../mysql/sql.sh"
@@ -3196,9 +3196,9 @@ mysql/test.sh: |
   log_in
 
   if uses_journals; then
-    claim_databases
-    check_target "${imitated:-$account}"
-    each_database draft_journal
+  claim_databases
+  check_target "${imitated:-$account}"
+  each_database draft_journal
   fi
   load_databases "$imitated"
   each_database clean_up
@@ -3213,139 +3213,139 @@ mysql/undo.sh: |
   IS_ASIDE="table_name LIKE '$OWN\_old\_%'"
 
   print_dynamic() {
-    local query=$1
-    echo "SET @s = coalesce(($query), 'DO 0'); PREPARE s FROM @s; EXECUTE s;"
+  local query=$1
+  echo "SET @s = coalesce(($query), 'DO 0'); PREPARE s FROM @s; EXECUTE s;"
   }
 
   print_table_drops() {
-    local where=$1 names
-    names="group_concat($(quoted table_name))"
-    print_dynamic "SELECT concat('DROP VIEW ', $names) $TABLES AND table_type = 'VIEW' AND $where"
-    print_dynamic "SELECT concat('DROP TABLE ', $names) $TABLES AND table_type <> 'VIEW' AND $where"
+  local where=$1 names
+  names="group_concat($(quoted table_name))"
+  print_dynamic "SELECT concat('DROP VIEW ', $names) $TABLES AND table_type = 'VIEW' AND $where"
+  print_dynamic "SELECT concat('DROP TABLE ', $names) $TABLES AND table_type <> 'VIEW' AND $where"
   }
 
   print_undo_script() {
-    local db=$1 count renames rename_back='DO 0' replaced
-    count=$(sql_in "$db" "SELECT count(*) $TABLES AND NOT $IS_OWN")
-    renames=$(format_rows "$db" '%b TO `%b`' "SELECT $ASIDE_NAME, table_name $TABLES AND NOT $IS_OWN" | paste -sd,)
-    if [ -n "$renames" ]; then rename_back="RENAME TABLE $renames"; fi
-    replaced=$(replaced_programs "$db")
-    : >rehearsal
+  local db=$1 count renames rename_back='DO 0' replaced
+  count=$(sql_in "$db" "SELECT count(*) $TABLES AND NOT $IS_OWN")
+  renames=$(format_rows "$db" '%b TO `%b`' "SELECT $ASIDE_NAME, table_name $TABLES AND NOT $IS_OWN" | paste -sd,)
+  if [ -n "$renames" ]; then rename_back="RENAME TABLE $renames"; fi
+  replaced=$(replaced_programs "$db")
+  : >rehearsal
 
-    print_journal_lock "$db"
+  print_journal_lock "$db"
 
-    session_start ''
-    echo "SET lock_wait_timeout = 600, @aside = (SELECT count(*) = $count $TABLES AND $IS_ASIDE);"
+  session_start ''
+  echo "SET lock_wait_timeout = 600, @aside = (SELECT count(*) = $count $TABLES AND $IS_ASIDE);"
 
-    echo "DO (SELECT 1 FROM $JOURNAL);"
-    local stop='DO `Some old tables are gone. Rename the others back by hand`'
-    print_dynamic "SELECT if(count(*) IN (0, $count), NULL, '$stop') $TABLES AND $IS_ASIDE"
+  echo "DO (SELECT 1 FROM $JOURNAL);"
+  local stop='DO `Some old tables are gone. Rename the others back by hand`'
+  print_dynamic "SELECT if(count(*) IN (0, $count), NULL, '$stop') $TABLES AND $IS_ASIDE"
 
-    print_table_drops "@aside AND (NOT $IS_OWN OR table_name = '$STAGING')"
-    indexed drop "$db" | with_package_mode
-    print_program_drops "$db" "$replaced"
+  print_table_drops "@aside AND (NOT $IS_OWN OR table_name = '$STAGING')"
+  indexed drop "$db" | with_package_mode
+  print_program_drops "$db" "$replaced"
 
-    print_dynamic "SELECT if(@aside, $(literal "$rename_back"), NULL)"
+  print_dynamic "SELECT if(@aside, $(literal "$rename_back"), NULL)"
 
-    print_constraints "$db"
-    print_programs "$db" "$replaced"
-    print_routine_grants "$db" | tee -a routine-grants
-    sql_in "$db" "SELECT concat('ALTER DATABASE COLLATE ', default_collation_name
-      /*M!100500 , ' COMMENT ', quote(schema_comment) */, ';')
-      FROM information_schema.schemata WHERE schema_name = database()"
+  print_constraints "$db"
+  print_programs "$db" "$replaced"
+  print_routine_grants "$db" | tee -a routine-grants
+  sql_in "$db" "SELECT concat('ALTER DATABASE COLLATE ', default_collation_name
+  /*M!100500 , ' COMMENT ', quote(schema_comment) */, ';')
+  FROM information_schema.schemata WHERE schema_name = database()"
 
-    echo "DROP VIEW $JOURNAL;"
+  echo "DROP VIEW $JOURNAL;"
   }
 mysql/zones.awk: |
   
   BEGIN {
-    while ((getline line <"zones") > 0 && split(line, entry, "\t")) {
-      zones[entry[1]] = entry[2]
-      is_wrong[entry[1]] = entry[3]
-    }
-    NAME = "`([^`]|``)*`"
+  while ((getline line <"zones") > 0 && split(line, entry, "\t")) {
+  zones[entry[1]] = entry[2]
+  is_wrong[entry[1]] = entry[3]
+  }
+  NAME = "`([^`]|``)*`"
   }
 
   function as_string(text) {
-    gsub(/['\\]/, "&&", text)
-    gsub(/\n/, " ", text)
-    return "'" text "'"
+  gsub(/['\\]/, "&&", text)
+  gsub(/\n/, " ", text)
+  return "'" text "'"
   }
 
   function print_if_short(statement) {
-    print "SET @s = if(@short, " as_string(statement) ", 'DO 0'); PREPARE s FROM @s; EXECUTE s;"
+  print "SET @s = if(@short, " as_string(statement) ", 'DO 0'); PREPARE s FROM @s; EXECUTE s;"
   }
 
   function print_warning(condition, text) {
-    if (condition != "FALSE") print "SELECT " as_string("warning: " text) " FROM DUAL WHERE " condition ";"
+  if (condition != "FALSE") print "SELECT " as_string("warning: " text) " FROM DUAL WHERE " condition ";"
   }
 
   function uses_generated(text,   name) {
-    for (name in generated) if (index(text, name)) return 1
-    return text ~ /[(,]\(/
+  for (name in generated) if (index(text, name)) return 1
+  return text ~ /[(,]\(/
   }
 
   function start_rows(start,   rest, name) {
-    staged = table
-    target = substr(table, length(quoted_db) + 2)
-    rest = substr($0, length("INSERT INTO " target) + 1, start - length("INSERT INTO " target))
-    if (rest !~ /`/) rest = all_columns
-    if (has_history && without_unique !~ / AS ROW START/) rest = rest "`row_start` `row_end`"
-    listed = copied = ""
-    while (match(rest, NAME)) {
-      name = substr(rest, RSTART, RLENGTH)
-      rest = substr(rest, RSTART + RLENGTH)
-      listed = listed (listed == "" ? "" : ", ") name
-      if (!(name in generated)) copied = copied (copied == "" ? "" : ", ") name
-    }
-    print "DROP TABLE IF EXISTS " staging "; CREATE TABLE " staging " (" staging " serial PRIMARY KEY) ENGINE = InnoDB" \
-      " SELECT " listed " FROM " target " LIMIT 0;"
+  staged = table
+  target = substr(table, length(quoted_db) + 2)
+  rest = substr($0, length("INSERT INTO " target) + 1, start - length("INSERT INTO " target))
+  if (rest !~ /`/) rest = all_columns
+  if (has_history && without_unique !~ / AS ROW START/) rest = rest "`row_start` `row_end`"
+  listed = copied = ""
+  while (match(rest, NAME)) {
+  name = substr(rest, RSTART, RLENGTH)
+  rest = substr(rest, RSTART + RLENGTH)
+  listed = listed (listed == "" ? "" : ", ") name
+  if (!(name in generated)) copied = copied (copied == "" ? "" : ", ") name
+  }
+  print "DROP TABLE IF EXISTS " staging "; CREATE TABLE " staging " (" staging " serial PRIMARY KEY) ENGINE = InnoDB" \
+  " SELECT " listed " FROM " target " LIMIT 0;"
   }
 
   function end_rows(   copy, name) {
-    copy = " INTO " target " (" copied ") SELECT " copied " FROM " staging " ORDER BY " staging
-    name = staged
-    gsub(/`/, "", name)
-    print "SET @mode = @@sql_mode, unique_checks = 1 /*!80000 , sql_mode = NO_AUTO_VALUE_ON_ZERO */;"
-    print "SET time_zone = " zones[staged] "; INSERT" (has_unique ? " IGNORE" : "") copy ";"
-    if (has_unique) {
-      print "SET @short = (SELECT count(*) FROM " staging ") >" \
-        " (SELECT count(*) FROM " target (has_history ? " FOR SYSTEM_TIME ALL" : "") ");"
-      print_if_short("DROP TABLE " target)
-      print_if_short(without_unique)
-      print_if_short("INSERT" copy)
-      print_warning("@short", "Unique keys on generated values of " name " are now ordinary keys, due to duplicates.")
-    }
-    print "SET time_zone = '+00:00', sql_mode = @mode, unique_checks = 0; DROP TABLE " staging ";"
-    print_warning(is_wrong[staged], "Generated values or index entries of " name " may have changed, because " \
-      (is_wrong[staged] == "TRUE" ? "they came from several time zones." : "this server lacks their time zone."))
-    staged = ""
+  copy = " INTO " target " (" copied ") SELECT " copied " FROM " staging " ORDER BY " staging
+  name = staged
+  gsub(/`/, "", name)
+  print "SET @mode = @@sql_mode, unique_checks = 1 /*!80000 , sql_mode = NO_AUTO_VALUE_ON_ZERO */;"
+  print "SET time_zone = " zones[staged] "; INSERT" (has_unique ? " IGNORE" : "") copy ";"
+  if (has_unique) {
+  print "SET @short = (SELECT count(*) FROM " staging ") >" \
+  " (SELECT count(*) FROM " target (has_history ? " FOR SYSTEM_TIME ALL" : "") ");"
+  print_if_short("DROP TABLE " target)
+  print_if_short(without_unique)
+  print_if_short("INSERT" copy)
+  print_warning("@short", "Unique keys on generated values of " name " are now ordinary keys, due to duplicates.")
+  }
+  print "SET time_zone = '+00:00', sql_mode = @mode, unique_checks = 0; DROP TABLE " staging ";"
+  print_warning(is_wrong[staged], "Generated values or index entries of " name " may have changed, because " \
+  (is_wrong[staged] == "TRUE" ? "they came from several time zones." : "this server lacks their time zone."))
+  staged = ""
   }
 
   staged != "" && !is_row { end_rows() }
   in_program || !(table in zones) { print; next }
 
   /^CREATE TABLE / {
-    in_definition = 1
-    without_unique = all_columns = has_unique = has_history = ""
-    split("", generated)
+  in_definition = 1
+  without_unique = all_columns = has_unique = has_history = ""
+  split("", generated)
   }
   in_definition {
-    definition = $0
-    if (match($0, "^  " NAME)) {
-      all_columns = all_columns substr($0, 2, RLENGTH - 1)
-      if (/ GENERATED ALWAYS AS \(/) generated[substr($0, 3, RLENGTH - 2)]
-    } else if (uses_generated($0) && sub(/^  (UNIQUE|PRIMARY) KEY/, "  KEY", definition)) {
-      has_unique = 1
-    }
-    in_definition = !sub(/;$/, "", definition)
-    without_unique = without_unique definition "\n"
+  definition = $0
+  if (match($0, "^  " NAME)) {
+  all_columns = all_columns substr($0, 2, RLENGTH - 1)
+  if (/ GENERATED ALWAYS AS \(/) generated[substr($0, 3, RLENGTH - 2)]
+  } else if (uses_generated($0) && sub(/^  (UNIQUE|PRIMARY) KEY/, "  KEY", definition)) {
+  has_unique = 1
+  }
+  in_definition = !sub(/;$/, "", definition)
+  without_unique = without_unique definition "\n"
   }
 
   !is_row && /system_versioning_insert_history *= *1/ { has_history = 1 }
   is_row && (start = insert_length()) {
-    if (staged == "") start_rows(start)
-    $0 = "INSERT INTO " staging " (" listed ") VALUES " substr($0, start + 1)
+  if (staged == "") start_rows(start)
+  $0 = "INSERT INTO " staging " (" listed ") VALUES " substr($0, start + 1)
   }
   { print }
 mysql/zones.sh: |
@@ -3353,106 +3353,106 @@ mysql/zones.sh: |
   SEARCH_SECONDS=120
 
   expression_in() {
-    local column=$1 decoded=NULL
-    if [ "$engine" = mysql ]; then decoded="convert(cast(convert($column USING latin1) AS binary) USING utf8mb4)"; fi
-    echo "coalesce($decoded, $column, '')"
+  local column=$1 decoded=NULL
+  if [ "$engine" = mysql ]; then decoded="convert(cast(convert($column USING latin1) AS binary) USING utf8mb4)"; fi
+  echo "coalesce($decoded, $column, '')"
   }
 
   list_computations() {
-    local db=$1 table name computing="SELECT hex(table_name) FROM information_schema.columns
-      WHERE table_schema = database() AND generation_expression NOT IN ('', 'ROW START', 'ROW END')
-      /*!80013 UNION SELECT hex(table_name) FROM information_schema.statistics
-        WHERE table_schema = database() AND expression IS NOT NULL */"
-    sql_in "$db" "SELECT table_name $TABLES AND $HAS_DUMPED_ROWS AND hex(table_name) IN ($computing)" >computing-tables
-    while IFS= read -r table; do
-      name=${table//\\/\\\\}
-      name="'${name//\'/\'\'}'"
-      printf 'SELECT %s;\n' "'table', $(literal "$(identifier "$db").$(identifier "$table")")"
-      echo "SELECT 'column', $(quoted column_name), column_type, extra, $(expression_in generation_expression)
-        FROM information_schema.columns WHERE table_schema = database() AND table_name = $name
-        ORDER BY ordinal_position;
-        SELECT 'part', $(quoted index_name), coalesce($(quoted column_name), ''), ''
-          /*!80013 , $(expression_in expression) */
-        FROM information_schema.statistics WHERE table_schema = database() AND table_name = $name
-          AND index_type = 'BTREE' /*!80000 AND is_visible = 'YES' */ /*M!100600 AND ignored = 'NO' */
-        ORDER BY index_name, seq_in_index;"
-    done <computing-tables >computation-queries
-    if [ -s computation-queries ]; then sql_in "$db" <computation-queries; fi
+  local db=$1 table name computing="SELECT hex(table_name) FROM information_schema.columns
+  WHERE table_schema = database() AND generation_expression NOT IN ('', 'ROW START', 'ROW END')
+  /*!80013 UNION SELECT hex(table_name) FROM information_schema.statistics
+  WHERE table_schema = database() AND expression IS NOT NULL */"
+  sql_in "$db" "SELECT table_name $TABLES AND $HAS_DUMPED_ROWS AND hex(table_name) IN ($computing)" >computing-tables
+  while IFS= read -r table; do
+  name=${table//\\/\\\\}
+  name="'${name//\'/\'\'}'"
+  printf 'SELECT %s;\n' "'table', $(literal "$(identifier "$db").$(identifier "$table")")"
+  echo "SELECT 'column', $(quoted column_name), column_type, extra, $(expression_in generation_expression)
+  FROM information_schema.columns WHERE table_schema = database() AND table_name = $name
+  ORDER BY ordinal_position;
+  SELECT 'part', $(quoted index_name), coalesce($(quoted column_name), ''), ''
+  /*!80013 , $(expression_in expression) */
+  FROM information_schema.statistics WHERE table_schema = database() AND table_name = $name
+  AND index_type = 'BTREE' /*!80000 AND is_visible = 'YES' */ /*M!100600 AND ignored = 'NO' */
+  ORDER BY index_name, seq_in_index;"
+  done <computing-tables >computation-queries
+  if [ -s computation-queries ]; then sql_in "$db" <computation-queries; fi
   }
 
   OFFSET="concat(if(now() < utc_timestamp(), '-', '+'),
-    time_format(sec_to_time(abs(timestampdiff(SECOND, utc_timestamp(), now()))), '%H:%i'))"
+  time_format(sec_to_time(abs(timestampdiff(SECOND, utc_timestamp(), now()))), '%H:%i'))"
 
   list_usual_zones() { sql "SET time_zone = @@global.time_zone; SELECT $OFFSET; SELECT @@time_zone; SELECT '+00:00'"; }
 
   list_other_zones() {
-    printf '%s\n' +{01..13}:00 -{01..11}:00 +{03,04,05,06,09,10}:30 -0{2,3}:30 +05:45
-    sql 'SELECT min(name) FROM mysql.time_zone_name JOIN (
-        SELECT time_zone_id, group_concat(transition_time ORDER BY transition_time) rules FROM mysql.time_zone_transition
-        WHERE transition_time BETWEEN 1e9 AND unix_timestamp() GROUP BY time_zone_id
-        HAVING max(transition_time) > unix_timestamp() - 4e7) z USING (time_zone_id)
-      WHERE name LIKE "%/%" GROUP BY rules' 2>/dev/null || true
+  printf '%s\n' +{01..13}:00 -{01..11}:00 +{03,04,05,06,09,10}:30 -0{2,3}:30 +05:45
+  sql 'SELECT min(name) FROM mysql.time_zone_name JOIN (
+  SELECT time_zone_id, group_concat(transition_time ORDER BY transition_time) rules FROM mysql.time_zone_transition
+  WHERE transition_time BETWEEN 1e9 AND unix_timestamp() GROUP BY time_zone_id
+  HAVING max(transition_time) > unix_timestamp() - 4e7) z USING (time_zone_id)
+  WHERE name LIKE "%/%" GROUP BY rules' 2>/dev/null || true
   }
 
   fits_zone() {
-    local zone=$1 probes=$2 answer
-    answer=$({ snapshot_start && echo "SET time_zone = '$zone', sql_mode = ALLOW_INVALID_DATES; $probes"; } |
-      client 2>error) || return
-    [ "$answer" = 1 ]
+  local zone=$1 probes=$2 answer
+  answer=$({ snapshot_start && echo "SET time_zone = '$zone', sql_mode = ALLOW_INVALID_DATES; $probes"; } |
+  client 2>error) || return
+  [ "$answer" = 1 ]
   }
 
   find_zone() {
-    local probes=$1 deadline=$2 zone
-    while read -r zone && ((SECONDS < deadline)); do
-      if fits_zone "$zone" "$probes"; then
-        echo "$zone"
-        return
-      fi
-    done
+  local probes=$1 deadline=$2 zone
+  while read -r zone && ((SECONDS < deadline)); do
+  if fits_zone "$zone" "$probes"; then
+  echo "$zone"
+  return
+  fi
+  done
   }
 
   print_rules() {
-    local zone=$1 year month times=''
-    for year in 2005 2015 2025; do
-      for month in 01-15 03-20 07-15 10-30; do times+=", convert_tz('$year-$month', '+00:00', '$zone')"; done
-    done
-    echo "concat_ws(' '$times)"
+  local zone=$1 year month times=''
+  for year in 2005 2015 2025; do
+  for month in 01-15 03-20 07-15 10-30; do times+=", convert_tz('$year-$month', '+00:00', '$zone')"; done
+  done
+  echo "concat_ws(' '$times)"
   }
 
   describe_zone() {
-    local table=$1 zone=$2 rules answer differs
-    if [[ $zone == [+-]* ]]; then
-      printf "%s\t'%s'\tFALSE\n" "$table" "$zone"
-      return
-    fi
-    rules=$(print_rules "$zone")
-    answer=$(sql "SET time_zone = '$zone'; SELECT $OFFSET, crc32($rules)")
-    differs="crc32($rules) <> ${answer#*$'\t'}"
-    printf "%s\tif(%s, '%s', '%s')\t%s\n" "$table" "$differs" "${answer%$'\t'*}" "$zone" "$differs"
+  local table=$1 zone=$2 rules answer differs
+  if [[ $zone == [+-]* ]]; then
+  printf "%s\t'%s'\tFALSE\n" "$table" "$zone"
+  return
+  fi
+  rules=$(print_rules "$zone")
+  answer=$(sql "SET time_zone = '$zone'; SELECT $OFFSET, crc32($rules)")
+  differs="crc32($rules) <> ${answer#*$'\t'}"
+  printf "%s\tif(%s, '%s', '%s')\t%s\n" "$table" "$differs" "${answer%$'\t'*}" "$zone" "$differs"
   }
 
   keep_computed_values() {
-    local db table probes zone
-    for db in "$@"; do list_computations "$db"; done >computations
-    awk -v engine="$engine" -f "${0%/*}/../mysql/probes.awk" computations >probe-queries
-    [ -s probe-queries ] || return 0
-    list_usual_zones | awk '!seen[$0]++' >usual-zones
-    while IFS=$'\t' read -r table probes; do
-      zone=$(find_zone "$probes" $((SECONDS + 86400)) <usual-zones)
-      if [ -z "$zone" ]; then
-        list_other_zones >other-zones
-        zone=$(find_zone "$probes" $((SECONDS + SEARCH_SECONDS)) <other-zones)
-      fi
-      if [ -z "$zone" ]; then
-        record uncertain "A restore changes generated values or index entries of ${table//\`/}, because no" \
-          'single time zone gives all of them. Let all sessions use one zone, and rebuild the table in it:' \
-          "ALTER TABLE $table FORCE, ALGORITHM = COPY."
-        printf "%s\t'%s'\tTRUE\n" "$table" "$(head -n 1 usual-zones)"
-      elif [ "$zone" != +00:00 ]; then
-        describe_zone "$table" "$zone"
-      fi
-    done <probe-queries >zones
-    if [ -s zones ]; then edit_dump -v staging="$STAGING" -f "${0%/*}/../mysql/zones.awk"; fi
+  local db table probes zone
+  for db in "$@"; do list_computations "$db"; done >computations
+  awk -v engine="$engine" -f "${0%/*}/../mysql/probes.awk" computations >probe-queries
+  [ -s probe-queries ] || return 0
+  list_usual_zones | awk '!seen[$0]++' >usual-zones
+  while IFS=$'\t' read -r table probes; do
+  zone=$(find_zone "$probes" $((SECONDS + 86400)) <usual-zones)
+  if [ -z "$zone" ]; then
+  list_other_zones >other-zones
+  zone=$(find_zone "$probes" $((SECONDS + SEARCH_SECONDS)) <other-zones)
+  fi
+  if [ -z "$zone" ]; then
+  record uncertain "A restore changes generated values or index entries of ${table//\`/}, because no" \
+  'single time zone gives all of them. Let all sessions use one zone, and rebuild the table in it:' \
+  "ALTER TABLE $table FORCE, ALGORITHM = COPY."
+  printf "%s\t'%s'\tTRUE\n" "$table" "$(head -n 1 usual-zones)"
+  elif [ "$zone" != +00:00 ]; then
+  describe_zone "$table" "$zone"
+  fi
+  done <probe-queries >zones
+  if [ -s zones ]; then edit_dump -v staging="$STAGING" -f "${0%/*}/../mysql/zones.awk"; fi
   }
 postgres/archive.sh: |
   
@@ -3461,8 +3461,8 @@ postgres/archive.sh: |
   add_restore_option() { restore_options+=" $1"; } # OPTION
 
   dumped_version() { # from|by ARCHIVE
-    local which=$1 archive=$2
-    pg_restore -l "$archive" | sed -nE "s/^; +Dumped $which .* version: ([0-9]+).*/\1/p"
+  local which=$1 archive=$2
+  pg_restore -l "$archive" | sed -nE "s/^; +Dumped $which .* version: ([0-9]+).*/\1/p"
   }
 
   rename_rows() { sed -E '/^;/d;s/^([0-9]+; 0 [0-9]+) TABLE DATA /\1 ROWS /'; }
@@ -3472,362 +3472,362 @@ postgres/archive.sh: |
   without_lines() { awk 'FILENAME == ARGV[1] { seen[$0]; next } !($0 in seen)' "$1" -; } # FILE
 
   archive_sql() { # ARCHIVE [OPTION...]
-    local archive=$1 line
-    shift
-    pg_restore -f - --no-subscriptions ${restore_options:-} -L /dev/fd/0 "$@" "$archive" | {
-      while IFS= read -r line; do
-        case $line in
-          'SET lock_timeout'*) ;;
-          'SET transaction_timeout'*)
-            echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';"
-            ;;
-          *) printf '%s\n' "$line" ;;
-        esac
-        if [[ $line = 'SET row_security'* ]]; then break; fi
-      done
-      cat
-    }
+  local archive=$1 line
+  shift
+  pg_restore -f - --no-subscriptions ${restore_options:-} -L /dev/fd/0 "$@" "$archive" | {
+  while IFS= read -r line; do
+  case $line in
+  'SET lock_timeout'*) ;;
+  'SET transaction_timeout'*)
+  echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';"
+  ;;
+  *) printf '%s\n' "$line" ;;
+  esac
+  if [[ $line = 'SET row_security'* ]]; then break; fi
+  done
+  cat
+  }
   }
 
   definitions() { # ARCHIVE [OPTION...]
-    without_types 'ROWS|BLOBS' | archive_sql "$@" | awk '
-      function end_statement() {
-        if (lines) print ""
-        lines = 0
-      }
-      quote == "" && /^--/ { end_statement(); print; next }
-      quote == "" && /^(\\|$)/ { next }
-      !lines { has_body = /^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE|RULE) / }
-      {
-        if (lines++) printf "\001n"
-        rest = $0
-        gsub("\001", "\001e", rest)
-        while (rest != "") {
-          text = rest
-          if (quote != "") {
-            at = index(rest, quote)
-            if (at) {
-              text = substr(rest, 1, at - 1 + length(quote))
-              quote = ""
-            }
-            rest = substr(rest, length(text) + 1)
-            gsub(" ", "\001s", text)
-          } else if (match(rest, "[\"\047]|[$][A-Za-z_]*[$]")) {
-            quote = substr(rest, RSTART, RLENGTH)
-            text = substr(rest, 1, RSTART + RLENGTH - 1)
-            rest = substr(rest, RSTART + RLENGTH)
-          } else rest = ""
-          printf "%s", text
-        }
-        if (quote == "" && !has_body && /;$/) end_statement()
-      }
-      END { end_statement() }'
+  without_types 'ROWS|BLOBS' | archive_sql "$@" | awk '
+  function end_statement() {
+  if (lines) print ""
+  lines = 0
+  }
+  quote == "" && /^--/ { end_statement(); print; next }
+  quote == "" && /^(\\|$)/ { next }
+  !lines { has_body = /^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE|RULE) / }
+  {
+  if (lines++) printf "\001n"
+  rest = $0
+  gsub("\001", "\001e", rest)
+  while (rest != "") {
+  text = rest
+  if (quote != "") {
+  at = index(rest, quote)
+  if (at) {
+  text = substr(rest, 1, at - 1 + length(quote))
+  quote = ""
+  }
+  rest = substr(rest, length(text) + 1)
+  gsub(" ", "\001s", text)
+  } else if (match(rest, "[\"\047]|[$][A-Za-z_]*[$]")) {
+  quote = substr(rest, RSTART, RLENGTH)
+  text = substr(rest, 1, RSTART + RLENGTH - 1)
+  rest = substr(rest, RSTART + RLENGTH)
+  } else rest = ""
+  printf "%s", text
+  }
+  if (quote == "" && !has_body && /;$/) end_statement()
+  }
+  END { end_statement() }'
   }
 
   UNMASK='
-    function unmask(text) {
-      gsub("\001s", " ", text)
-      gsub("\001n", "\n", text)
-      gsub("\001e", "\001", text)
-      return text
-    }'
+  function unmask(text) {
+  gsub("\001s", " ", text)
+  gsub("\001n", "\n", text)
+  gsub("\001e", "\001", text)
+  return text
+  }'
   unmask() { awk "$UNMASK"' { print unmask($0) }'; }
 
   unlogged_without_rows() { # FILE with the oids of tables to skip
-    local skipped=$1
-    list_entries dump | cat "$skipped" - | awk '
-      NF == 1 { skip[$1] }
-      $4 == "ROWS" { skip[$3] }
-      $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
-      END { for (i = 1; i <= NR; i++) if (i in table && !(oid[i] in skip)) print table[i] }' >"$tmp/list"
-    definitions dump <"$tmp/list" |
-      sed -nE "/nPARTITION BY /d;s/^CREATE UNLOGGED TABLE ($NAME\.$NAME).*/\1/p" | unmask | enumerate
+  local skipped=$1
+  list_entries dump | cat "$skipped" - | awk '
+  NF == 1 { skip[$1] }
+  $4 == "ROWS" { skip[$3] }
+  $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
+  END { for (i = 1; i <= NR; i++) if (i in table && !(oid[i] in skip)) print table[i] }' >"$tmp/list"
+  definitions dump <"$tmp/list" |
+  sed -nE "/nPARTITION BY /d;s/^CREATE UNLOGGED TABLE ($NAME\.$NAME).*/\1/p" | unmask | enumerate
   }
 postgres/cause.sh: |
   
   version_advice() { # VERSION
-    echo "Set the Plan's annotation minutehand.dev/parameter.serverVersion to \"$1\"," \
-      "with a class that follows the server's version, such as postgres"
+  echo "Set the Plan's annotation minutehand.dev/parameter.serverVersion to \"$1\"," \
+  "with a class that follows the server's version, such as postgres"
   }
 
   image_advice() { # VERSION
-    local version=$1
-    if [ "$step" = dump ]; then
-      version_advice "$version"
-    else
-      echo "Set the BackupClass parameter image to postgres:$version, and pass --parameter image=postgres:$version"
-    fi
+  local version=$1
+  if [ "$step" = dump ]; then
+  version_advice "$version"
+  else
+  echo "Set the BackupClass parameter image to postgres:$version, and pass --parameter image=postgres:$version"
+  fi
   }
 
   privilege_advice() { # ERROR
-    local error=$1 user=${PGUSER:-USER}
-    printf 'Grant that privilege, or use another PGUSER'
-    if [ -s "$tmp/roles.withheld" ]; then
-      printf ". If a new role lacks it, first create that role with the privileges in the pod's log"
-    elif [[ $step = dump && $error =~ denied\ for\ (schema|table|sequence) ]]; then
-      printf '. GRANT pg_read_all_data TO "%s" lets it read all tables of the server' "${user//\"/\"\"}"
-    fi
+  local error=$1 user=${PGUSER:-USER}
+  printf 'Grant that privilege, or use another PGUSER'
+  if [ -s "$tmp/roles.withheld" ]; then
+  printf ". If a new role lacks it, first create that role with the privileges in the pod's log"
+  elif [[ $step = dump && $error =~ denied\ for\ (schema|table|sequence) ]]; then
+  printf '. GRANT pg_read_all_data TO "%s" lets it read all tables of the server' "${user//\"/\"\"}"
+  fi
   }
 
   bad_object_advice() {
-    if [ "$step" = restore ]; then
-      echo 'To load everything else, see "Rescue the rows" in docs/backups/postgresql.md'
-    else
-      echo 'Repair that object in the source database, and take a new backup'
-    fi
+  if [ "$step" = restore ]; then
+  echo 'To load everything else, see "Rescue the rows" in docs/backups/postgresql.md'
+  else
+  echo 'Repair that object in the source database, and take a new backup'
+  fi
   }
 
   first_error() {
-    local error level='(ERROR|FATAL|PANIC|error):'
-    error=$(grep -aEm1 "$level" "$tmp/errors" || tail -n1 "$tmp/errors")
-    if grep -aq 'failed: SSL error' "$tmp/errors"; then printf 'The TLS handshake failed: '; fi
-    sed -E "s/^.*$level +//" <<<"$error"
+  local error level='(ERROR|FATAL|PANIC|error):'
+  error=$(grep -aEm1 "$level" "$tmp/errors" || tail -n1 "$tmp/errors")
+  if grep -aq 'failed: SSL error' "$tmp/errors"; then printf 'The TLS handshake failed: '; fi
+  sed -E "s/^.*$level +//" <<<"$error"
   }
 
   cause() { # [SPACE that the restore needs]
-    local space=${1:-} error version fix='See the log of the pod'
-    error=$(first_error)
-    case $error in
-      *'No space left'*)
-        fix="A disk is full${space:+, and the restore needs $space on the server}. Free some space or enlarge the volume"
-        ;;
-      *'connection to server was lost'* | *'closed the connection unexpectedly'* | *'EOF detected'* | \
-        *'no connection to the server'*)
-        error='The connection to the server was lost'
-        fix="Check the server's log"
-        if [ -n "$space" ]; then fix="A full disk is a likely cause: the restore needs $space. $fix and volume"; fi
-        ;;
-      *'depend on it'*)
-        error+=$(sed -n '/^DETAIL: .* depends on /{s/^DETAIL: */: /p;q}' "$tmp/errors")
-        fix='Drop that object, or restore as a superuser with --parameter restoreMode=exact'
-        ;;
-      *'lock timeout'* | *'statement timeout'* | *deadlock*)
-        fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS'
-        ;;
-      *'read-only transaction'*) fix='Use a Service that selects only the primary' ;;
-      *'being accessed'*) fix='End its sessions and prepared transactions' ;;
-      'permission denied to create extension '*)
-        fix="Run CREATE EXTENSION ${error##* } CASCADE in this database as a superuser, and restore again"
-        ;;
-      *'permission denied'* | *'must be '* | *'must have '*) fix=$(privilege_advice "$error") ;;
-      *'version mismatch'*)
-        error+=$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
-        version=$(sed -nE 's/.*server version: ([0-9]+).*/\1/p' "$tmp/errors")
-        fix=$(image_advice "$version")
-        ;;
-      *'unsupported version'*)
-        version=$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)
-        fix=$(image_advice "$version")
-        ;;
-      'memory required is '*)
-        fix="Set the Plan's annotation minutehand.dev/parameter.indexMemoryMB to more than that, for tests and restores"
-        fix+='. For one run, pass --parameter indexMemoryMB=NUMBER'
-        ;;
-      *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
-      'invalid '*'locale name'*)
-        fix='Use a server and an image that have it'
-        if [ "$step" = restore ]; then fix+=", or keep the target's locale with --parameter restoreMode=merge"; fi
-        ;;
-      *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
-      *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
-      'The TLS handshake'* | *'does not support SSL'*)
-        fix='With ca.crt in the Secret, the server needs TLS with a certificate from that CA. Correct one of them'
-        ;;
-      *authentication* | *'no password'* | *'not permitted to log in'*) fix=${LOGIN_ADVICE:-Check the Secret} ;;
-      'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
-      *) if [ -e "$tmp/loading" ] && grep -aq ERROR: "$tmp/errors"; then fix=$(bad_object_advice); fi ;;
-    esac
-    echo "${error:0:330}. ${fix%.}."
+  local space=${1:-} error version fix='See the log of the pod'
+  error=$(first_error)
+  case $error in
+  *'No space left'*)
+  fix="A disk is full${space:+, and the restore needs $space on the server}. Free some space or enlarge the volume"
+  ;;
+  *'connection to server was lost'* | *'closed the connection unexpectedly'* | *'EOF detected'* | \
+  *'no connection to the server'*)
+  error='The connection to the server was lost'
+  fix="Check the server's log"
+  if [ -n "$space" ]; then fix="A full disk is a likely cause: the restore needs $space. $fix and volume"; fi
+  ;;
+  *'depend on it'*)
+  error+=$(sed -n '/^DETAIL: .* depends on /{s/^DETAIL: */: /p;q}' "$tmp/errors")
+  fix='Drop that object, or restore as a superuser with --parameter restoreMode=exact'
+  ;;
+  *'lock timeout'* | *'statement timeout'* | *deadlock*)
+  fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS'
+  ;;
+  *'read-only transaction'*) fix='Use a Service that selects only the primary' ;;
+  *'being accessed'*) fix='End its sessions and prepared transactions' ;;
+  'permission denied to create extension '*)
+  fix="Run CREATE EXTENSION ${error##* } CASCADE in this database as a superuser, and restore again"
+  ;;
+  *'permission denied'* | *'must be '* | *'must have '*) fix=$(privilege_advice "$error") ;;
+  *'version mismatch'*)
+  error+=$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
+  version=$(sed -nE 's/.*server version: ([0-9]+).*/\1/p' "$tmp/errors")
+  fix=$(image_advice "$version")
+  ;;
+  *'unsupported version'*)
+  version=$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)
+  fix=$(image_advice "$version")
+  ;;
+  'memory required is '*)
+  fix="Set the Plan's annotation minutehand.dev/parameter.indexMemoryMB to more than that, for tests and restores"
+  fix+='. For one run, pass --parameter indexMemoryMB=NUMBER'
+  ;;
+  *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
+  'invalid '*'locale name'*)
+  fix='Use a server and an image that have it'
+  if [ "$step" = restore ]; then fix+=", or keep the target's locale with --parameter restoreMode=merge"; fi
+  ;;
+  *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
+  *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
+  'The TLS handshake'* | *'does not support SSL'*)
+  fix='With ca.crt in the Secret, the server needs TLS with a certificate from that CA. Correct one of them'
+  ;;
+  *authentication* | *'no password'* | *'not permitted to log in'*) fix=${LOGIN_ADVICE:-Check the Secret} ;;
+  'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
+  *) if [ -e "$tmp/loading" ] && grep -aq ERROR: "$tmp/errors"; then fix=$(bad_object_advice); fi ;;
+  esac
+  echo "${error:0:330}. ${fix%.}."
   }
 postgres/checks.sh: |
   
   check_restore() {
-    check_index_memory
-    if $target_exists; then check_replication; fi
-    if $target_exists; then list_readers; fi >"$tmp/readers"
-    if [ -n "$(only_types SUBSCRIPTION <"$tmp/all")" ]; then
-      warn 'The subscriptions of the backup were not restored. Create them again.'
-    fi
-    check_timescale
-    check_exclusions
-    warn_about_standby_backup
-    if grep -q '"hiddenMappings": "F' "$tmp/record"; then read_record "$home_db" hiddenMappings; fi >"$tmp/mappings"
-    forget_errors
+  check_index_memory
+  if $target_exists; then check_replication; fi
+  if $target_exists; then list_readers; fi >"$tmp/readers"
+  if [ -n "$(only_types SUBSCRIPTION <"$tmp/all")" ]; then
+  warn 'The subscriptions of the backup were not restored. Create them again.'
+  fi
+  check_timescale
+  check_exclusions
+  warn_about_standby_backup
+  if grep -q '"hiddenMappings": "F' "$tmp/record"; then read_record "$home_db" hiddenMappings; fi >"$tmp/mappings"
+  forget_errors
   }
 
   check_replication() {
-    local subscriptions slots
-    subscriptions=$(sql "$home_db" <<<"
-      SELECT string_agg(subname, ', ') FROM pg_subscription JOIN pg_database d ON d.oid = subdbid
-      WHERE datname = current_database()")
-    if [ -n "$subscriptions" ]; then fail "A restore would break the subscriptions $subscriptions. Drop them first."; fi
-    slots=$(sql "$home_db" <<<"
-      SELECT string_agg(slot_name, ', ') FROM pg_replication_slots WHERE database = current_database()")
-    if [ -z "$slots" ]; then return 0; fi
-    if [ "$mode" != merge ]; then
-      fail "A restore would break the replication slots $slots. Stop their consumers and drop them first."
-    fi
-    warn "Resynchronize the consumers of the replication slots $slots."
+  local subscriptions slots
+  subscriptions=$(sql "$home_db" <<<"
+  SELECT string_agg(subname, ', ') FROM pg_subscription JOIN pg_database d ON d.oid = subdbid
+  WHERE datname = current_database()")
+  if [ -n "$subscriptions" ]; then fail "A restore would break the subscriptions $subscriptions. Drop them first."; fi
+  slots=$(sql "$home_db" <<<"
+  SELECT string_agg(slot_name, ', ') FROM pg_replication_slots WHERE database = current_database()")
+  if [ -z "$slots" ]; then return 0; fi
+  if [ "$mode" != merge ]; then
+  fail "A restore would break the replication slots $slots. Stop their consumers and drop them first."
+  fi
+  warn "Resynchronize the consumers of the replication slots $slots."
   }
 
   warn_about_standby_backup() {
-    local tables is_current time
-    tables=$(unlogged_without_rows /dev/null)
-    if [[ -n $tables && ! -s $tmp/emptied ]]; then
-      warn "These unlogged tables are now empty, because the backup was taken from a standby: $tables."
-    fi
-    is_current=$(read_record "$home_db" standby,current)
-    if [ "$is_current" = false ]; then
-      time=$(read_record "$home_db" standby,dataTime)
-      warn "The backup was taken from a standby that was behind. Its data is from $time."
-    fi
+  local tables is_current time
+  tables=$(unlogged_without_rows /dev/null)
+  if [[ -n $tables && ! -s $tmp/emptied ]]; then
+  warn "These unlogged tables are now empty, because the backup was taken from a standby: $tables."
+  fi
+  is_current=$(read_record "$home_db" standby,current)
+  if [ "$is_current" = false ]; then
+  time=$(read_record "$home_db" standby,dataTime)
+  warn "The backup was taken from a standby that was behind. Its data is from $time."
+  fi
   }
 
   warn_about_hidden_mappings() {
-    if [ ! -s "$tmp/mappings" ]; then return 0; fi
-    if [[ $method = in-place && -z $(only_types 'USER MAPPING' <"$tmp/own") ]]; then return 0; fi
-    warn 'The backup could not read the options of some user mappings, which now have no user or password.' \
-      "Set them with ALTER USER MAPPING: $(<"$tmp/mappings")."
+  if [ ! -s "$tmp/mappings" ]; then return 0; fi
+  if [[ $method = in-place && -z $(only_types 'USER MAPPING' <"$tmp/own") ]]; then return 0; fi
+  warn 'The backup could not read the options of some user mappings, which now have no user or password.' \
+  "Set them with ALTER USER MAPPING: $(<"$tmp/mappings")."
   }
 
   list_readers() {
-    sql "$PGDATABASE" <<'SQL'
+  sql "$PGDATABASE" <<'SQL'
   SELECT rolname FROM pg_roles r
   WHERE rolcanlogin AND NOT rolsuper AND has_database_privilege(r.oid, current_database(), 'CONNECT') AND (
-    EXISTS (SELECT FROM pg_class c
-      WHERE c.oid >= 16384 AND relkind IN ('r', 'p') AND has_table_privilege(r.oid, c.oid, 'SELECT'))
-    OR (r.oid = (SELECT datdba FROM pg_database WHERE datname = current_database())
-      AND NOT EXISTS (TABLE pg_stat_user_tables)))
+  EXISTS (SELECT FROM pg_class c
+  WHERE c.oid >= 16384 AND relkind IN ('r', 'p') AND has_table_privilege(r.oid, c.oid, 'SELECT'))
+  OR (r.oid = (SELECT datdba FROM pg_database WHERE datname = current_database())
+  AND NOT EXISTS (TABLE pg_stat_user_tables)))
   SQL
   }
 
   warn_about_lost_readers() {
-    local lost
-    list_readers >"$tmp/readers.now" || return 0
-    lost=$(without_lines "$tmp/readers.now" <"$tmp/readers" | enumerate) || return 0
-    if [ -n "$lost" ]; then
-      warn "These roles can no longer read any table, because the backup grants them none: $lost." \
-        'To give the tables to one of them, restore as that role into a new database that it owns,' \
-        'with --parameter restoreMode=merge.'
-    fi
+  local lost
+  list_readers >"$tmp/readers.now" || return 0
+  lost=$(without_lines "$tmp/readers.now" <"$tmp/readers" | enumerate) || return 0
+  if [ -n "$lost" ]; then
+  warn "These roles can no longer read any table, because the backup grants them none: $lost." \
+  'To give the tables to one of them, restore as that role into a new database that it owns,' \
+  'with --parameter restoreMode=merge.'
+  fi
   }
 postgres/child.sh: |
   
   run_child() { # SCRIPT DIRECTORY NAME VARIABLE=VALUE
-    local script=$1 directory=$2 name=$3 setting=$4 status=0 line label="$3: "
-    if [ "$directory" = . ]; then label=''; fi
-    : >"$tmp/message"
-    echo "Starting the $step step of the database $name."
-    (cd "$directory" && env TERMINATION_LOG="$tmp/message" "$setting" bash "$script" 2>&3) || status=1
-    while IFS= read -r line; do
-      if [[ $line =~ ^(warning|note):\ (.*) ]]; then
-        echo "${BASH_REMATCH[1]}: $label${BASH_REMATCH[2]}" >>"$tmp/each.${BASH_REMATCH[1]}"
-      fi
-    done <"$tmp/message"
-    return $status
+  local script=$1 directory=$2 name=$3 setting=$4 status=0 line label="$3: "
+  if [ "$directory" = . ]; then label=''; fi
+  : >"$tmp/message"
+  echo "Starting the $step step of the database $name."
+  (cd "$directory" && env TERMINATION_LOG="$tmp/message" "$setting" bash "$script" 2>&3) || status=1
+  while IFS= read -r line; do
+  if [[ $line =~ ^(warning|note):\ (.*) ]]; then
+  echo "${BASH_REMATCH[1]}: $label${BASH_REMATCH[2]}" >>"$tmp/each.${BASH_REMATCH[1]}"
+  fi
+  done <"$tmp/message"
+  return $status
   }
 
   pass_on_failure() { # MESSAGE...
-    trap - EXIT
-    echo "$*" | tee "$log" >&3
-    exit 1
+  trap - EXIT
+  echo "$*" | tee "$log" >&3
+  exit 1
   }
 
   pass_on_success() {
-    touch "$tmp/each.warning" "$tmp/each.note"
-    cat "$tmp/each.warning" "$tmp/each.note" >>"$tmp/warnings"
-    succeed
+  touch "$tmp/each.warning" "$tmp/each.note"
+  cat "$tmp/each.warning" "$tmp/each.note" >>"$tmp/warnings"
+  succeed
   }
 
   verify_all() { # SCRIPT
-    local script=$1 index name directory seconds total=0
-    export STORED_DATABASES=$stored_names
-    for index in "${!selected_names[@]}"; do
-      name=${selected_names[index]}
-      directory=${selected_directories[index]}
-      if ! run_child "$script" "$directory" "$name" TESTED_DATABASE="$name"; then
-        pass_on_failure "Database $name: $(<"$tmp/message")"
-      fi
-      seconds=$(head -n1 "$tmp/message" | tr -dc 0-9)
-      total=$((total + seconds))
-      if $is_packed; then rm -r "$directory"; fi
-    done
-    echo 'The restore test has passed.'
-    echo "{\"restoreSeconds\":$total}" >"$log"
-    if [ -f "$tmp/each.warning" ]; then head -n 7 "$tmp/each.warning" | cut -c-500 >>"$log"; fi
+  local script=$1 index name directory seconds total=0
+  export STORED_DATABASES=$stored_names
+  for index in "${!selected_names[@]}"; do
+  name=${selected_names[index]}
+  directory=${selected_directories[index]}
+  if ! run_child "$script" "$directory" "$name" TESTED_DATABASE="$name"; then
+  pass_on_failure "Database $name: $(<"$tmp/message")"
+  fi
+  seconds=$(head -n1 "$tmp/message" | tr -dc 0-9)
+  total=$((total + seconds))
+  if $is_packed; then rm -r "$directory"; fi
+  done
+  echo 'The restore test has passed.'
+  echo "{\"restoreSeconds\":$total}" >"$log"
+  if [ -f "$tmp/each.warning" ]; then head -n 7 "$tmp/each.warning" | cut -c-500 >>"$log"; fi
   }
 postgres/clean-up.sh: |
   
   clean_up() {
-    stop_watching
-    diagnose_failure
-    if [[ $committing = in-place && ! -s $tmp/committing ]] && ! was_cancelled; then committing=''; fi
-    report_progress
-    forget_errors
-    if [[ -z $committing${scratches[*]} ]] && ! grep -qs . "$RESTORE_STATE"/*/created; then return 0; fi
-    if end_own_sessions && [ -n "$committing" ]; then learn_result; fi
-    new_roles=''
-    each_database drop_scratch
-    if [[ -z $committing && ${#restored[@]} = 0 ]]; then each_database drop_new_roles; fi
-    report_progress "${new_roles:+ These new roles are left: $(listed "$new_roles").}"
+  stop_watching
+  diagnose_failure
+  if [[ $committing = in-place && ! -s $tmp/committing ]] && ! was_cancelled; then committing=''; fi
+  report_progress
+  forget_errors
+  if [[ -z $committing${scratches[*]} ]] && ! grep -qs . "$RESTORE_STATE"/*/created; then return 0; fi
+  if end_own_sessions && [ -n "$committing" ]; then learn_result; fi
+  new_roles=''
+  each_database drop_scratch
+  if [[ -z $committing && ${#restored[@]} = 0 ]]; then each_database drop_new_roles; fi
+  report_progress "${new_roles:+ These new roles are left: $(listed "$new_roles").}"
   }
 
   diagnose_failure() {
-    local prefix=''
-    if has_cause || was_cancelled; then return 0; fi
-    if [ -s "$tmp/stopped" ] && { [ -n "$scratch" ] || grep -aq 'administrator command' "$tmp/errors"; }; then
-      cp "$tmp/stopped" "$tmp/failure"
-    elif grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors"; then
-      crash_state='The restore was not committed, but the server may be down.'
-      if [ "$committing" = in-place ]; then
-        crash_state+=" A crash leaves unused files in the database's directory, until a swap replaces it."
-      fi
-    fi
-    if [ ! -s "$tmp/failure" ]; then cause "${needed_space:-}" >"$tmp/failure"; fi
-    if [[ -n $current && $committing != swap ]] && $is_packed; then prefix="Database ${selected_names[current]}: "; fi
-    set_cause "$prefix$(<"$tmp/failure")"
+  local prefix=''
+  if has_cause || was_cancelled; then return 0; fi
+  if [ -s "$tmp/stopped" ] && { [ -n "$scratch" ] || grep -aq 'administrator command' "$tmp/errors"; }; then
+  cp "$tmp/stopped" "$tmp/failure"
+  elif grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors"; then
+  crash_state='The restore was not committed, but the server may be down.'
+  if [ "$committing" = in-place ]; then
+  crash_state+=" A crash leaves unused files in the database's directory, until a swap replaces it."
+  fi
+  fi
+  if [ ! -s "$tmp/failure" ]; then cause "${needed_space:-}" >"$tmp/failure"; fi
+  if [[ -n $current && $committing != swap ]] && $is_packed; then prefix="Database ${selected_names[current]}: "; fi
+  set_cause "$prefix$(<"$tmp/failure")"
   }
 
   end_own_sessions() {
-    local count
-    if [ -z "$home_db" ]; then return 0; fi
-    for _ in {1..10}; do
-      if pg_isready -q -t 3 -d "$home_db"; then break; fi
-      sleep 1
-    done
-    for _ in {1..100}; do
-      count=$(sql "${swap_db:-$home_db}" <<<"SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
-        WHERE application_name IN ('$PGAPPNAME', '$PGAPPNAME load') AND pid <> pg_backend_pid()") || return 1
-      if [ "$count" = 0 ]; then return 0; fi
-      sleep 0.05
-    done
-    return 1
+  local count
+  if [ -z "$home_db" ]; then return 0; fi
+  for _ in {1..10}; do
+  if pg_isready -q -t 3 -d "$home_db"; then break; fi
+  sleep 1
+  done
+  for _ in {1..100}; do
+  count=$(sql "${swap_db:-$home_db}" <<<"SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
+  WHERE application_name IN ('$PGAPPNAME', '$PGAPPNAME load') AND pid <> pg_backend_pid()") || return 1
+  if [ "$count" = 0 ]; then return 0; fi
+  sleep 0.05
+  done
+  return 1
   }
 
   learn_result() {
-    local answer=aborted
-    if [ "$committing" = swap ]; then
-      answer=$(swap_status)
-    elif [ -s "$tmp/committing" ]; then
-      answer=$(sql "$home_db" <<<"SELECT txid_status($(<"$tmp/committing"))")
-    fi
-    case $answer in
-      committed) end_commit ;;
-      aborted)
-        committing=''
-        report_progress
-        ;;
-    esac
+  local answer=aborted
+  if [ "$committing" = swap ]; then
+  answer=$(swap_status)
+  elif [ -s "$tmp/committing" ]; then
+  answer=$(sql "$home_db" <<<"SELECT txid_status($(<"$tmp/committing"))")
+  fi
+  case $answer in
+  committed) end_commit ;;
+  aborted)
+  committing=''
+  report_progress
+  ;;
+  esac
   }
 
   drop_scratch() {
-    if [ -n "$scratch" ] && drop_database "$scratch" 2>&3; then set_scratch ''; fi
-    track_scratch
+  if [ -n "$scratch" ] && drop_database "$scratch" 2>&3; then set_scratch ''; fi
+  track_scratch
   }
 
   drop_new_roles() {
-    if [ ! -s "$tmp/created" ]; then return 0; fi
-    sql "$home_db" <<<"DROP ROLE IF EXISTS $(<"$tmp/created")" 2>&3 || new_roles+=${new_roles:+, }$(<"$tmp/created")
+  if [ ! -s "$tmp/created" ]; then return 0; fi
+  sql "$home_db" <<<"DROP ROLE IF EXISTS $(<"$tmp/created")" 2>&3 || new_roles+=${new_roles:+, }$(<"$tmp/created")
   }
 postgres/common.sh: |
   . "${0%/*}/../shared/connection.sh"
@@ -3846,141 +3846,141 @@ postgres/common.sh: |
 postgres/compression.sh: |
   
   can_write_zstd() {
-    local answer
-    answer=$(pg_dump --format=custom --compress=zstd:level=999 --dbname=no=server 2>&1) || true
-    [[ $answer = *'"zstd" expects a compression level'* ]]
+  local answer
+  answer=$(pg_dump --format=custom --compress=zstd:level=999 --dbname=no=server 2>&1) || true
+  [[ $answer = *'"zstd" expects a compression level'* ]]
   }
 
   has_zstd() { [[ $(pg_restore -l "$1" | sed -n 's/^; *Compression: //p') = zstd ]]; } # ARCHIVE
 
   require_readable_compression() { # ARCHIVE
-    local archive=$1 warnings
-    warnings=$(pg_restore -l "$archive" 2>&1 >/dev/null) || true
-    if [[ $warnings = *'does not support compression'* ]]; then
-      fail 'The dump is compressed with zstd, and the pg_restore of this image was built without it.' \
-        "$(image_advice "$(dumped_version by "$archive")")."
-    fi
+  local archive=$1 warnings
+  warnings=$(pg_restore -l "$archive" 2>&1 >/dev/null) || true
+  if [[ $warnings = *'does not support compression'* ]]; then
+  fail 'The dump is compressed with zstd, and the pg_restore of this image was built without it.' \
+  "$(image_advice "$(dumped_version by "$archive")")."
+  fi
   }
 postgres/count.awk: |
   
   BEGIN {
-    IDENTIFIER = "([^ .\"]+|(\"[^\"]*\")+)"
-    TABLE = "^" IDENTIFIER "[.]" IDENTIFIER
+  IDENTIFIER = "([^ .\"]+|(\"[^\"]*\")+)"
+  TABLE = "^" IDENTIFIER "[.]" IDENTIFIER
   }
 
   function name_after(words,    rest) {
-    rest = substr($0, index($0, words) + length(words))
-    return match(rest, TABLE) ? substr(rest, 1, RLENGTH) : ""
+  rest = substr($0, index($0, words) + length(words))
+  return match(rest, TABLE) ? substr(rest, 1, RLENGTH) : ""
   }
 
   !has_rows {
-    if (/^CREATE (UNLOGGED )?TABLE /) created = name_after("TABLE ")
-    else if (sub(/^INHERITS \(/, "INHERITS ") && sub(/[,)][^"]*$/, "")) parent[created] = name_after("INHERITS ")
-    else if (/^ALTER TABLE ONLY .* ATTACH PARTITION /) parent[name_after(" ATTACH PARTITION ")] = name_after("ONLY ")
-    has_rows = ($0 == "-- minutehand: rows")
-    next
+  if (/^CREATE (UNLOGGED )?TABLE /) created = name_after("TABLE ")
+  else if (sub(/^INHERITS \(/, "INHERITS ") && sub(/[,)][^"]*$/, "")) parent[created] = name_after("INHERITS ")
+  else if (/^ALTER TABLE ONLY .* ATTACH PARTITION /) parent[name_after(" ATTACH PARTITION ")] = name_after("ONLY ")
+  has_rows = ($0 == "-- minutehand: rows")
+  next
   }
 
   /^COPY / && name_after("COPY ") != "" {
-    table = name_after("COPY ")
-    left = 1000
-    next
+  table = name_after("COPY ")
+  left = 1000
+  next
   }
   $0 == "\\." { left = 0 }
   left > 0 {
-    left--
-    own[table]++
+  left--
+  own[table]++
   }
 
   END {
-    for (table in own) {
-      root = table
-      for (depth = 0; root in parent && depth < 32; depth++) root = parent[root]
-      if (root ~ /^_timescaledb_/) continue
-      match(root, "^" IDENTIFIER)
-      rows[substr(root, RLENGTH + 2)] += own[table]
-    }
-    print 0, ENVIRON["DATABASE"]
-    for (name in rows) print rows[name], ENVIRON["DATABASE"]
+  for (table in own) {
+  root = table
+  for (depth = 0; root in parent && depth < 32; depth++) root = parent[root]
+  if (root ~ /^_timescaledb_/) continue
+  match(root, "^" IDENTIFIER)
+  rows[substr(root, RLENGTH + 2)] += own[table]
+  }
+  print 0, ENVIRON["DATABASE"]
+  for (name in rows) print rows[name], ENVIRON["DATABASE"]
   }
 postgres/count.sh: |
   
   count_rows() { # NAME of the database
-    {
-      pg_restore --section=pre-data -f - dump && echo '-- minutehand: rows' &&
-        pg_restore --data-only -f - dump | first_rows
-    } | DATABASE=$1 LC_ALL=C awk -f "${0%/*}/../postgres/count.awk"
+  {
+  pg_restore --section=pre-data -f - dump && echo '-- minutehand: rows' &&
+  pg_restore --data-only -f - dump | first_rows
+  } | DATABASE=$1 LC_ALL=C awk -f "${0%/*}/../postgres/count.awk"
   }
 
   first_rows() { { LC_ALL=C grep -a -A 1000 '^COPY ' || [ $? = 1 ]; } | LC_ALL=C cut -b -300; }
 postgres/destination.sh: |
   
   DATABASE_VARIABLES=(dump_encoding dump_client restore_options mode target target_exists owns_target target_key admin_db
-    home_db kept_tables method swap_obstacle scratch undo loaded_size needed_space watch_pause)
+  home_db kept_tables method swap_obstacle scratch undo loaded_size needed_space watch_pause)
   declare -A saved_variables=()
   destinations=()
   current=''
   work=$PWD
 
   name_destinations() {
-    local named=${PGDATABASE:-} name text
-    if [ -n "${INTO:-}" ]; then
-      refuse_connection_string 'PGDATABASE is a connection string, so the parameter into cannot replace it.'
-    fi
-    if $is_packed; then
-      refuse_connection_string 'PGDATABASE is a connection string.' \
-        'For a Backup of several databases, use PGHOST and PGUSER instead.'
-      if [[ $named =~ ^(postgres|template1)$ ]]; then named=''; fi
-      choose_destination "$stored_names" "$named" "${USUAL_DB_NAME:-${OWN_PGDATABASE:-}}"
-    else
-      PLAN_SELECTS='' choose_destination "$stored_names" "$named" ''
-    fi
-    for name in "${selected_names[@]}"; do
-      name=${new_name:-$name}
-      if [ "$name" != "$named" ]; then require_plain "$name"; fi
-      destinations+=("$name")
-    done
-    text=$(describe_destinations)
-    report_destination "$text"
+  local named=${PGDATABASE:-} name text
+  if [ -n "${INTO:-}" ]; then
+  refuse_connection_string 'PGDATABASE is a connection string, so the parameter into cannot replace it.'
+  fi
+  if $is_packed; then
+  refuse_connection_string 'PGDATABASE is a connection string.' \
+  'For a Backup of several databases, use PGHOST and PGUSER instead.'
+  if [[ $named =~ ^(postgres|template1)$ ]]; then named=''; fi
+  choose_destination "$stored_names" "$named" "${USUAL_DB_NAME:-${OWN_PGDATABASE:-}}"
+  else
+  PLAN_SELECTS='' choose_destination "$stored_names" "$named" ''
+  fi
+  for name in "${selected_names[@]}"; do
+  name=${new_name:-$name}
+  if [ "$name" != "$named" ]; then require_plain "$name"; fi
+  destinations+=("$name")
+  done
+  text=$(describe_destinations)
+  report_destination "$text"
   }
 
   describe_destinations() {
-    local noun=database
-    if [ ${#destinations[@]} != 1 ]; then noun=databases; fi
-    if is_plain "${destinations[0]}"; then
-      echo "$noun $(printf '%s\n' "${destinations[@]}" | enumerate)${PGHOST:+ on $PGHOST:${PGPORT:-5432}}"
-    else
-      sql "${destinations[0]}" <<<"SELECT format('database %s on %s:%s', :'DBNAME', :'HOST', :'PORT')"
-    fi
+  local noun=database
+  if [ ${#destinations[@]} != 1 ]; then noun=databases; fi
+  if is_plain "${destinations[0]}"; then
+  echo "$noun $(printf '%s\n' "${destinations[@]}" | enumerate)${PGHOST:+ on $PGHOST:${PGPORT:-5432}}"
+  else
+  sql "${destinations[0]}" <<<"SELECT format('database %s on %s:%s', :'DBNAME', :'HOST', :'PORT')"
+  fi
   }
 
   require_meant_server() {
-    local address
-    address=$(sql "$home_db" <<<"SELECT :'HOST', :'PORT'")
-    require_target_server "${PGHOSTADDR:-${address%|*}}" "${address##*|}"
-    require_other_identity sql "$home_db" <<<'SELECT system_identifier FROM pg_control_system()'
+  local address
+  address=$(sql "$home_db" <<<"SELECT :'HOST', :'PORT'")
+  require_target_server "${PGHOSTADDR:-${address%|*}}" "${address##*|}"
+  require_other_identity sql "$home_db" <<<'SELECT system_identifier FROM pg_control_system()'
   }
 
   enter_database() { # INDEX
-    local index=$1 name
-    if [ -n "$current" ]; then
-      for name in "${DATABASE_VARIABLES[@]}"; do saved_variables[$current.$name]=${!name}; done
-    fi
-    current=''
-    for name in "${DATABASE_VARIABLES[@]}"; do printf -v "$name" %s "${saved_variables[$index.$name]:-}"; done
-    current=$index
-    export PGDATABASE=${destinations[index]}
-    mkdir -p "$RESTORE_STATE/$index" "$work/${selected_directories[index]}"
-    cd "$work/${selected_directories[index]}" || exit
-    use_directory "$RESTORE_STATE/$index"
+  local index=$1 name
+  if [ -n "$current" ]; then
+  for name in "${DATABASE_VARIABLES[@]}"; do saved_variables[$current.$name]=${!name}; done
+  fi
+  current=''
+  for name in "${DATABASE_VARIABLES[@]}"; do printf -v "$name" %s "${saved_variables[$index.$name]:-}"; done
+  current=$index
+  export PGDATABASE=${destinations[index]}
+  mkdir -p "$RESTORE_STATE/$index" "$work/${selected_directories[index]}"
+  cd "$work/${selected_directories[index]}" || exit
+  use_directory "$RESTORE_STATE/$index"
   }
 
   each_database() { # FUNCTION [METHOD of the databases to run it for]
-    local action=$1 only=${2:-} position
-    for position in "${!destinations[@]}"; do
-      enter_database "$position"
-      if [ "${only:-$method}" = "$method" ]; then "$action"; fi
-    done
+  local action=$1 only=${2:-} position
+  for position in "${!destinations[@]}"; do
+  enter_database "$position"
+  if [ "${only:-$method}" = "$method" ]; then "$action"; fi
+  done
   }
 postgres/dump-database.sh: |
   #!/usr/bin/env bash
@@ -4016,12 +4016,12 @@ postgres/dump-database.sh: |
   prepare_exclusions
   mapfile -t options <"$tmp/exclusions"
   if can_write_zstd; then
-    options+=(--compress=zstd)
-    record compression zstd
+  options+=(--compress=zstd)
+  record compression zstd
   fi
   dump_after_rewrites "$database" --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" "${options[@]}"
   if [ -e "$tmp/unconfirmed" ]; then
-    record unchecked "A proxy or a connection limit hid which server the dump of $database is from."
+  record unchecked "A proxy or a connection limit hid which server the dump of $database is from."
   fi
   if is_countable dump; then record_tallies count_rows "$database"; fi
 
@@ -4032,10 +4032,10 @@ postgres/dump-database.sh: |
   if is_standby; then report_unlogged_tables "$database"; fi
 
   if size=$(measure_database); then
-    report_size "$size"
+  report_size "$size"
   else
-    size=null
-    report_size_on_disk
+  size=null
+  report_size_on_disk
   fi
   forget_errors
   write_record "$size" "$standby" "$excluded"
@@ -4053,64 +4053,64 @@ postgres/dump.sh: |
   share_matches
 
   if [[ -z ${DATABASES:-}${EXCLUDE_DATABASES:-} && -n ${PGDATABASE:-} ]]; then
-    dump_one "${0%/*}/../postgres/dump-database.sh"
+  dump_one "${0%/*}/../postgres/dump-database.sh"
   else
-    dump_all "${0%/*}/../postgres/dump-database.sh"
+  dump_all "${0%/*}/../postgres/dump-database.sh"
   fi
 postgres/exclusions.sh: |
   
   pattern_options() { # OPTION PATTERNS
-    local option=$1 patterns=$2 pattern
-    if [[ -n $patterns && $(pg_dump --help) = *-and-children* ]]; then option+=-and-children; fi
-    while IFS= read -r pattern; do
-      if [ -n "$pattern" ]; then echo "$option=$pattern"; fi
-    done <<<"${patterns//,/$'\n'}"
+  local option=$1 patterns=$2 pattern
+  if [[ -n $patterns && $(pg_dump --help) = *-and-children* ]]; then option+=-and-children; fi
+  while IFS= read -r pattern; do
+  if [ -n "$pattern" ]; then echo "$option=$pattern"; fi
+  done <<<"${patterns//,/$'\n'}"
   }
 
   prepare_exclusions() {
-    pattern_options --exclude-table "${EXCLUDE_TABLES:-}" >"$tmp/exclusions"
-    pattern_options --exclude-table-data "${EXCLUDE_ROWS:-}" >>"$tmp/exclusions"
-    if [ ! -s "$tmp/exclusions" ]; then return 0; fi
-    sql "$PGDATABASE" >"$tmp/tables" <<'SQL'
+  pattern_options --exclude-table "${EXCLUDE_TABLES:-}" >"$tmp/exclusions"
+  pattern_options --exclude-table-data "${EXCLUDE_ROWS:-}" >>"$tmp/exclusions"
+  if [ ! -s "$tmp/exclusions" ]; then return 0; fi
+  sql "$PGDATABASE" >"$tmp/tables" <<'SQL'
   SELECT oid FROM pg_class c WHERE oid >= 16384 AND relkind IN ('r', 'p') AND relpersistence <> 't'
-    AND NOT EXISTS (SELECT FROM pg_depend WHERE (classid, objid, deptype) = (c.tableoid, c.oid, 'e'))
+  AND NOT EXISTS (SELECT FROM pg_depend WHERE (classid, objid, deptype) = (c.tableoid, c.oid, 'e'))
   SQL
   }
 
   list_chosen_tables() {
-    local options
-    pattern_options --table "${EXCLUDE_ROWS:-}" >"$tmp/patterns"
-    mapfile -t options <"$tmp/patterns"
-    if [ ${#options[@]} != 0 ] && run_pg_dump "$PGDATABASE" -Fc -s -f "$tmp/rowless" "${options[@]}"; then
-      list_entries "$tmp/rowless" | awk '$4 == "TABLE" { print $3 }'
-    fi
+  local options
+  pattern_options --table "${EXCLUDE_ROWS:-}" >"$tmp/patterns"
+  mapfile -t options <"$tmp/patterns"
+  if [ ${#options[@]} != 0 ] && run_pg_dump "$PGDATABASE" -Fc -s -f "$tmp/rowless" "${options[@]}"; then
+  list_entries "$tmp/rowless" | awk '$4 == "TABLE" { print $3 }'
+  fi
   }
 
   report_exclusions() { # NAME of the database
-    local name=$1 item
-    if is_standby; then list_chosen_tables; fi >"$tmp/chosen"
-    forget_errors
-    if [ ! -s "$tmp/exclusions" ]; then
-      echo null
-      return
-    fi
-    list_entries dump >"$tmp/entries"
-    awk '$2 == 1259 { print $3 }' "$tmp/entries" >"$tmp/defined"
-    awk '$4 == "ROWS" { print $3 }' "$tmp/entries" >"$tmp/filled"
-    compare_with_dump >>"$tmp/warnings"
-    while IFS= read -r item; do record excluded "$item in $name"; done <"$tmp/items"
-    cat "$tmp/excluded"
+  local name=$1 item
+  if is_standby; then list_chosen_tables; fi >"$tmp/chosen"
+  forget_errors
+  if [ ! -s "$tmp/exclusions" ]; then
+  echo null
+  return
+  fi
+  list_entries dump >"$tmp/entries"
+  awk '$2 == 1259 { print $3 }' "$tmp/entries" >"$tmp/defined"
+  awk '$4 == "ROWS" { print $3 }' "$tmp/entries" >"$tmp/filled"
+  compare_with_dump >>"$tmp/warnings"
+  while IFS= read -r item; do record excluded "$item in $name"; done <"$tmp/items"
+  cat "$tmp/excluded"
   }
 
   compare_with_dump() {
-    sql "$PGDATABASE" -v tmp="$tmp" <<'SQL'
+  sql "$PGDATABASE" -v tmp="$tmp" <<'SQL'
   \set tables `paste -sd, :'tmp'/tables`
   \set defined `paste -sd, :'tmp'/defined`
   \set chosen `paste -sd, :'tmp'/chosen`
   \set filled `paste -sd, :'tmp'/filled`
   SELECT coalesce(array_agg(oid::regclass ORDER BY oid::regclass::text) FILTER (WHERE NOT defined), '{}') AS gone,
-    coalesce(array_agg(oid::regclass ORDER BY oid::regclass::text) FILTER (
-      WHERE defined AND relkind = 'r' AND oid <> ALL(string_to_array(:'filled', ',')::oid[])), '{}') AS emptied
+  coalesce(array_agg(oid::regclass ORDER BY oid::regclass::text) FILTER (
+  WHERE defined AND relkind = 'r' AND oid <> ALL(string_to_array(:'filled', ',')::oid[])), '{}') AS emptied
   FROM pg_class, LATERAL (SELECT oid = ANY(string_to_array(:'defined', ',')::oid[])) d(defined)
   WHERE oid = ANY(string_to_array(:'tables', ',')::oid[]) \gset
 
@@ -4118,354 +4118,354 @@ postgres/exclusions.sh: |
 
   SELECT 'table ' || unnest(:'gone'::text[])
   UNION ALL SELECT 'rows of ' || oid::regclass FROM pg_class WHERE oid = ANY(:'emptied'::regclass[])
-    AND (relpersistence = 'p' OR NOT pg_is_in_recovery() OR oid = ANY(string_to_array(:'chosen', ',')::oid[]))
+  AND (relpersistence = 'p' OR NOT pg_is_in_recovery() OR oid = ANY(string_to_array(:'chosen', ',')::oid[]))
   \g :tmp/items
 
   SELECT format('warning: A restore will fail, because %s needs %s, which is left out. Leave out both or neither.',
-    dependent, needed)
+  dependent, needed)
   FROM (
-    SELECT conrelid::regclass, confrelid::regclass FROM pg_constraint
-    WHERE contype = 'f' AND conrelid <> ALL(:'gone'::regclass[]) AND (confrelid = ANY(:'gone'::regclass[])
-      OR (confrelid = ANY(:'emptied'::regclass[]) AND conrelid = ANY(string_to_array(:'filled', ',')::oid[])))
-    UNION ALL SELECT ev_class, refobjid FROM pg_rewrite r JOIN pg_depend ON (classid, objid) = (r.tableoid, r.oid)
-    WHERE refobjid = ANY(:'gone'::regclass[]) AND ev_class = ANY(string_to_array(:'defined', ',')::oid[])
-    LIMIT 1
+  SELECT conrelid::regclass, confrelid::regclass FROM pg_constraint
+  WHERE contype = 'f' AND conrelid <> ALL(:'gone'::regclass[]) AND (confrelid = ANY(:'gone'::regclass[])
+  OR (confrelid = ANY(:'emptied'::regclass[]) AND conrelid = ANY(string_to_array(:'filled', ',')::oid[])))
+  UNION ALL SELECT ev_class, refobjid FROM pg_rewrite r JOIN pg_depend ON (classid, objid) = (r.tableoid, r.oid)
+  WHERE refobjid = ANY(:'gone'::regclass[]) AND ev_class = ANY(string_to_array(:'defined', ',')::oid[])
+  LIMIT 1
   ) d(dependent, needed)
   UNION ALL SELECT 'note: The Backup leaves out ' || concat_ws(' and ',
-    'the tables ' || nullif(array_to_string(:'gone'::text[], ', '), ''),
-    'the rows of ' || nullif(array_to_string(:'emptied'::text[], ', '), '')) || '.'
+  'the tables ' || nullif(array_to_string(:'gone'::text[], ', '), ''),
+  'the rows of ' || nullif(array_to_string(:'emptied'::text[], ', '), '')) || '.'
   WHERE :'gone' <> '{}' OR :'emptied' <> '{}';
   SQL
   }
 postgres/extensions.sh: |
   
   skip_absent_extensions() {
-    local needed_by_tables names
-    sql postgres <<<'SELECT name FROM pg_available_extensions' >"$tmp/available"
-    only_types EXTENSION <"$tmp/all" | cut -d' ' -f6 | without_lines "$tmp/available" >"$tmp/absent"
-    if [ ! -s "$tmp/absent" ]; then return 0; fi
-    list_dependents "$tmp/absent" | rename_rows >"$tmp/dependents"
-    needed_by_tables=$(without_types 'DEFAULT ACL' <"$tmp/dependents" |
-      only_types 'TABLE|MATERIALIZED VIEW|DEFAULT|INDEX|(CHECK |FK )?CONSTRAINT|TRIGGER')
-    if [ -n "$needed_by_tables" ]; then return 0; fi
-    without_lines "$tmp/dependents" <"$tmp/all" >"$tmp/list"
-    mv "$tmp/list" "$tmp/all"
-    names=$(enumerate <"$tmp/absent")
-    warn "The test skipped the extensions $names, which its image lacks, and what needs them. No table does."
+  local needed_by_tables names
+  sql postgres <<<'SELECT name FROM pg_available_extensions' >"$tmp/available"
+  only_types EXTENSION <"$tmp/all" | cut -d' ' -f6 | without_lines "$tmp/available" >"$tmp/absent"
+  if [ ! -s "$tmp/absent" ]; then return 0; fi
+  list_dependents "$tmp/absent" | rename_rows >"$tmp/dependents"
+  needed_by_tables=$(without_types 'DEFAULT ACL' <"$tmp/dependents" |
+  only_types 'TABLE|MATERIALIZED VIEW|DEFAULT|INDEX|(CHECK |FK )?CONSTRAINT|TRIGGER')
+  if [ -n "$needed_by_tables" ]; then return 0; fi
+  without_lines "$tmp/dependents" <"$tmp/all" >"$tmp/list"
+  mv "$tmp/list" "$tmp/all"
+  names=$(enumerate <"$tmp/absent")
+  warn "The test skipped the extensions $names, which its image lacks, and what needs them. No table does."
   }
 
   list_dependents() { # FILE with the names of the extensions
-    local extensions=$1
-    pg_restore -lv dump | awk '
-      FILENAME == ARGV[1] { absent[$0]; next }
-      /^[0-9]+; / {
-        id = $1 + 0
-        entry[id] = $0
-        if ($4 == "EXTENSION" && $6 in absent) dependent[id]
-      }
-      /^;\tdepends on:/ {
-        parents[id] = $0
-        sub(/^[^:]*:/, "", parents[id])
-      }
-      END {
-        do {
-          grew = 0
-          for (id in parents) {
-            if (id in dependent || entry[id] ~ / - SCHEMA public /) continue
-            is_attached = entry[id] ~ /^[0-9]+; [0-9]+ [0-9]+ (ACL|TABLE DATA|SEQUENCE SET) /
-            for (i = split(parents[id], parent, " "); i > 0; i--)
-              if (parent[i] in dependent || (is_attached && !(parent[i] in entry))) {
-                dependent[id]
-                grew = 1
-              }
-          }
-        } while (grew)
-        for (id in dependent) print entry[id]
-      }' "$extensions" -
+  local extensions=$1
+  pg_restore -lv dump | awk '
+  FILENAME == ARGV[1] { absent[$0]; next }
+  /^[0-9]+; / {
+  id = $1 + 0
+  entry[id] = $0
+  if ($4 == "EXTENSION" && $6 in absent) dependent[id]
+  }
+  /^;\tdepends on:/ {
+  parents[id] = $0
+  sub(/^[^:]*:/, "", parents[id])
+  }
+  END {
+  do {
+  grew = 0
+  for (id in parents) {
+  if (id in dependent || entry[id] ~ / - SCHEMA public /) continue
+  is_attached = entry[id] ~ /^[0-9]+; [0-9]+ [0-9]+ (ACL|TABLE DATA|SEQUENCE SET) /
+  for (i = split(parents[id], parent, " "); i > 0; i--)
+  if (parent[i] in dependent || (is_attached && !(parent[i] in entry))) {
+  dependent[id]
+  grew = 1
+  }
+  }
+  } while (grew)
+  for (id in dependent) print entry[id]
+  }' "$extensions" -
   }
 postgres/foreign.sh: |
   
   find_foreign_entries() {
-    sql "$home_db" -v exists="$target_exists" -v encoding="$dump_encoding" >"$tmp/endings" <<'SQL'
+  sql "$home_db" -v exists="$target_exists" -v encoding="$dump_encoding" >"$tmp/endings" <<'SQL'
   \encoding :encoding
   SELECT (pg_has_role(oid, 'USAGE') OR (rolname = 'pg_database_owner' AND NOT :exists))::int || ' ' || rolname
   FROM pg_roles;
 
   WITH kept AS (
-    SELECT * FROM pg_extension e WHERE :exists AND (NOT pg_has_role(extowner, 'USAGE') OR EXISTS (
-      SELECT FROM pg_depend JOIN pg_proc p ON (p.tableoid, p.oid) = (classid, objid)
-      WHERE refobjid = e.oid AND deptype = 'e' AND proacl IS NOT NULL AND NOT pg_has_role(proowner, 'USAGE'))))
+  SELECT * FROM pg_extension e WHERE :exists AND (NOT pg_has_role(extowner, 'USAGE') OR EXISTS (
+  SELECT FROM pg_depend JOIN pg_proc p ON (p.tableoid, p.oid) = (classid, objid)
+  WHERE refobjid = e.oid AND deptype = 'e' AND proacl IS NOT NULL AND NOT pg_has_role(proowner, 'USAGE'))))
   SELECT format(E'0 EXTENSION - %s \n0 COMMENT - EXTENSION %1$I ', extname) FROM kept
   UNION ALL
   SELECT format(E'0 SCHEMA - %s %s\n0 - SCHEMA %1$I %2$s', nspname, pg_get_userbyid(nspowner)) FROM pg_namespace
   WHERE nspname <> 'public' AND oid IN (
-    SELECT extnamespace FROM kept
-    UNION SELECT defaclnamespace FROM pg_default_acl WHERE NOT pg_has_role(defaclrole, 'USAGE'));
+  SELECT extnamespace FROM kept
+  UNION SELECT defaclnamespace FROM pg_default_acl WHERE NOT pg_has_role(defaclrole, 'USAGE'));
   SQL
-    select_entries foreign <"$tmp/all" >"$tmp/foreign"
+  select_entries foreign <"$tmp/all" >"$tmp/foreign"
   }
 
   select_entries() { # own|foreign
-    local wanted=$1
-    awk -v wanted="$wanted" '
-      NR == FNR { endings[substr($0, 2)] = substr($0, 1, 1); next }
-      {
-        is_own = / $/
-        for (i = length; i > 0; i--) if (substr($0, i) in endings) is_own = endings[substr($0, i)] + 0
-        if (wanted == (is_own ? "own" : "foreign")) print
-      }' "$tmp/endings" -
+  local wanted=$1
+  awk -v wanted="$wanted" '
+  NR == FNR { endings[substr($0, 2)] = substr($0, 1, 1); next }
+  {
+  is_own = / $/
+  for (i = length; i > 0; i--) if (substr($0, i) in endings) is_own = endings[substr($0, i)] + 0
+  if (wanted == (is_own ? "own" : "foreign")) print
+  }' "$tmp/endings" -
   }
 
   first_foreign_table() { only_types TABLE <"$tmp/foreign" | sed -n 1p | cut -d' ' -f4-; }
 
   name_foreign_objects() {
-    cut -d' ' -f4- "$tmp"/*foreign | sort | uniq -c | sort -sn | sed -E 's/^ *[0-9]+ //;s/ $//;4,$d' | paste -sd';'
+  cut -d' ' -f4- "$tmp"/*foreign | sort | uniq -c | sort -sn | sed -E 's/^ *[0-9]+ //;s/ $//;4,$d' | paste -sd';'
   }
 
   dump_target() {
-    local options
-    sql "$home_db" -v encoding="$dump_encoding" -0 >"$tmp/skip" <<'SQL' || return
+  local options
+  sql "$home_db" -v encoding="$dump_encoding" -0 >"$tmp/skip" <<'SQL' || return
   \encoding :encoding
   SELECT '--exclude-table-data=' || oid::regclass FROM pg_class
   WHERE relkind = 'r' AND oid >= 16384 AND pg_has_role(relowner, 'USAGE')
   SQL
-    mapfile -d '' options <"$tmp/skip"
-    run_pg_dump "$home_db" -Fc -B -E "$dump_encoding" -f "$tmp/target" --lock-wait-timeout="$LOCK_TIMEOUT" "${options[@]}"
+  mapfile -d '' options <"$tmp/skip"
+  run_pg_dump "$home_db" -Fc -B -E "$dump_encoding" -f "$tmp/target" --lock-wait-timeout="$LOCK_TIMEOUT" "${options[@]}"
   }
 
   digest_entries() { # ARCHIVE LIST TYPES of which only the names count
-    local archive=$1 list=$2 types=$3
-    {
-      only_types "$types" <"$list" | cut -d' ' -f4- | sort
-      without_types "$types" <"$list" | definitions "$archive" | sed '1,/^SET row_security/d;/^--/d' | tr -s ' '
-      only_types 'ROWS|BLOBS' <"$list" | archive_sql "$archive" | sed '1,/^SET row_security/d;/^\\unrestrict /d'
-    } | sha256sum
+  local archive=$1 list=$2 types=$3
+  {
+  only_types "$types" <"$list" | cut -d' ' -f4- | sort
+  without_types "$types" <"$list" | definitions "$archive" | sed '1,/^SET row_security/d;/^--/d' | tr -s ' '
+  only_types 'ROWS|BLOBS' <"$list" | archive_sql "$archive" | sed '1,/^SET row_security/d;/^\\unrestrict /d'
+  } | sha256sum
   }
 
   has_same_digests() { # TYPES of which only the names count
-    local types=$1 wanted present
-    wanted=$(digest_entries dump "$tmp/foreign" "$types") || return
-    present=$(digest_entries "$tmp/target" "$tmp/target.foreign" "$types") || return
-    [ "$wanted" = "$present" ]
+  local types=$1 wanted present
+  wanted=$(digest_entries dump "$tmp/foreign" "$types") || return
+  present=$(digest_entries "$tmp/target" "$tmp/target.foreign" "$types") || return
+  [ "$wanted" = "$present" ]
   }
 
   is_foreign_equal() {
-    list_entries "$tmp/target" | select_entries foreign | awk -v mode="$mode" '
-      { object = $0; sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", object) }
-      FILENAME == ARGV[1] { dumped[object]; next }
-      mode == "exact" || object in dumped' "$tmp/foreign" - >"$tmp/target.foreign"
-    if has_same_digests NONE; then return 0; fi
-    if [ "$(dumped_version from dump)" = "$(dumped_version from "$tmp/target")" ]; then return 1; fi
-    has_same_digests '(MATERIALIZED )?VIEW|FUNCTION|PROCEDURE|RULE|POLICY|COMMENT - EXTENSION' || return
-    warn 'The views, functions and policies of other roles were kept, and compared only by name,' \
-      'because the backup is from another major version.'
+  list_entries "$tmp/target" | select_entries foreign | awk -v mode="$mode" '
+  { object = $0; sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", object) }
+  FILENAME == ARGV[1] { dumped[object]; next }
+  mode == "exact" || object in dumped' "$tmp/foreign" - >"$tmp/target.foreign"
+  if has_same_digests NONE; then return 0; fi
+  if [ "$(dumped_version from dump)" = "$(dumped_version from "$tmp/target")" ]; then return 1; fi
+  has_same_digests '(MATERIALIZED )?VIEW|FUNCTION|PROCEDURE|RULE|POLICY|COMMENT - EXTENSION' || return
+  warn 'The views, functions and policies of other roles were kept, and compared only by name,' \
+  'because the backup is from another major version.'
   }
 postgres/foundation.sh: |
   
   FOUNDATION='SCHEMA|ACL - SCHEMA|EXTENSION'
 
   foundation_sql() { # LIST
-    local list=$1
-    awk '
-      $4 == "SCHEMA" { has_entry[$6] }
-      $4 $5 $6 == "ACL-SCHEMA" && $7 !~ /^(public$|")/ && !($7 in has_entry)' "$list" >"$tmp/late-grants" || return
-    reset_public_schema_sql || return
-    only_types 'SCHEMA|ACL - SCHEMA' <"$list" | without_lines "$tmp/late-grants" | render || return
-    recorded_extensions_sql || return
-    only_types EXTENSION <"$list" | render || return
-    if [ -s "$tmp/late-grants" ]; then render <"$tmp/late-grants" || return; fi
-    begin_restoring_sql
+  local list=$1
+  awk '
+  $4 == "SCHEMA" { has_entry[$6] }
+  $4 $5 $6 == "ACL-SCHEMA" && $7 !~ /^(public$|")/ && !($7 in has_entry)' "$list" >"$tmp/late-grants" || return
+  reset_public_schema_sql || return
+  only_types 'SCHEMA|ACL - SCHEMA' <"$list" | without_lines "$tmp/late-grants" | render || return
+  recorded_extensions_sql || return
+  only_types EXTENSION <"$list" | render || return
+  if [ -s "$tmp/late-grants" ]; then render <"$tmp/late-grants" || return; fi
+  begin_restoring_sql
   }
 
   reset_public_schema_sql() {
-    cat <<'SQL'
+  cat <<'SQL'
   SELECT 'CREATE SCHEMA public' WHERE to_regnamespace('public') IS NULL AND :'mode' = 'exact' \gexec
   SELECT count(*) > 0 AS reset FROM pg_namespace
   WHERE nspname = 'public' AND pg_has_role(nspowner, 'USAGE') AND :'mode' = 'exact' \gset
   \if :reset
-    SELECT 'ALTER SCHEMA public OWNER TO pg_database_owner' WHERE :SERVER_VERSION_NUM >= 150000 \gexec
-    COMMENT ON SCHEMA public IS 'standard public schema';
-    SELECT DISTINCT
-      format('REVOKE ALL ON SCHEMA public FROM %s CASCADE', coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC'))
-      FROM pg_namespace, aclexplode(nspacl) WHERE nspname = 'public' \gexec
-    SELECT format('GRANT ALL ON SCHEMA public TO %s', nspowner::regrole),
-      format('GRANT %s ON SCHEMA public TO PUBLIC', CASE WHEN :client < 15 THEN 'ALL' ELSE 'USAGE' END)
-      FROM pg_namespace WHERE nspname = 'public' \gexec
-    SELECT 'DROP SCHEMA public' WHERE current_setting('minutehand.record')::jsonb->>'public' = 'false' \gexec
+  SELECT 'ALTER SCHEMA public OWNER TO pg_database_owner' WHERE :SERVER_VERSION_NUM >= 150000 \gexec
+  COMMENT ON SCHEMA public IS 'standard public schema';
+  SELECT DISTINCT
+  format('REVOKE ALL ON SCHEMA public FROM %s CASCADE', coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC'))
+  FROM pg_namespace, aclexplode(nspacl) WHERE nspname = 'public' \gexec
+  SELECT format('GRANT ALL ON SCHEMA public TO %s', nspowner::regrole),
+  format('GRANT %s ON SCHEMA public TO PUBLIC', CASE WHEN :client < 15 THEN 'ALL' ELSE 'USAGE' END)
+  FROM pg_namespace WHERE nspname = 'public' \gexec
+  SELECT 'DROP SCHEMA public' WHERE current_setting('minutehand.record')::jsonb->>'public' = 'false' \gexec
   \endif
   SQL
   }
 
   recorded_extensions_sql() {
-    cat <<'SQL'
+  cat <<'SQL'
   DO $do$ DECLARE e jsonb; creator text; BEGIN
-    FOR e, creator IN SELECT x, unnest(ARRAY[x->>'owner', 'none'])
-      FROM jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') x
-    LOOP
-      BEGIN
-        EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I %s; RESET ROLE',
-          creator, e->>'name', e->>'schema',
-          (SELECT format('VERSION %L', version) FROM pg_available_extension_versions
-            WHERE name = e->>'name' AND version = e->>'version'));
-      EXCEPTION WHEN OTHERS THEN NULL; END;
-    END LOOP;
+  FOR e, creator IN SELECT x, unnest(ARRAY[x->>'owner', 'none'])
+  FROM jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') x
+  LOOP
+  BEGIN
+  EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I %s; RESET ROLE',
+  creator, e->>'name', e->>'schema',
+  (SELECT format('VERSION %L', version) FROM pg_available_extension_versions
+  WHERE name = e->>'name' AND version = e->>'version'));
+  EXCEPTION WHEN OTHERS THEN NULL; END;
+  END LOOP;
   END $do$;
   SQL
   }
 postgres/in-place.sh: |
   
   ATTACHED="SELECT pg_describe_object(class, id, 0) FROM (
-    SELECT tableoid, oid, relowner FROM pg_class WHERE relispartition
-    UNION ALL SELECT tableoid, oid, stxowner FROM pg_statistic_ext
-    UNION ALL SELECT classid, objid, pubowner
-      FROM pg_depend JOIN pg_publication p ON (p.tableoid, p.oid) = (refclassid, refobjid)
+  SELECT tableoid, oid, relowner FROM pg_class WHERE relispartition
+  UNION ALL SELECT tableoid, oid, stxowner FROM pg_statistic_ext
+  UNION ALL SELECT classid, objid, pubowner
+  FROM pg_depend JOIN pg_publication p ON (p.tableoid, p.oid) = (refclassid, refobjid)
   ) o(class, id, owner) WHERE NOT pg_has_role(owner, 'USAGE')"
 
   plan_in_place() {
-    select_entries own <"$tmp/all" >"$tmp/own"
-    if [ "$mode" = exact ]; then
-      dump_target
-      read_properties "$tmp/target" >"$tmp/target.properties"
-      require_same_locale
-      if ! is_foreign_equal; then
-        fail "Objects that PGUSER does not own differ from the backup: $(name_foreign_objects)." \
-          "$USE_OWNER, or $USE_MERGE."
-      fi
-      list_entries "$tmp/target" | select_entries own >"$tmp/target.own"
-    elif [ -s "$tmp/foreign" ]; then
-      if ! dump_target || ! is_foreign_equal; then adopt_foreign_objects; fi
-    fi
-    forget_errors
+  select_entries own <"$tmp/all" >"$tmp/own"
+  if [ "$mode" = exact ]; then
+  dump_target
+  read_properties "$tmp/target" >"$tmp/target.properties"
+  require_same_locale
+  if ! is_foreign_equal; then
+  fail "Objects that PGUSER does not own differ from the backup: $(name_foreign_objects)." \
+  "$USE_OWNER, or $USE_MERGE."
+  fi
+  list_entries "$tmp/target" | select_entries own >"$tmp/target.own"
+  elif [ -s "$tmp/foreign" ]; then
+  if ! dump_target || ! is_foreign_equal; then adopt_foreign_objects; fi
+  fi
+  forget_errors
   }
 
   require_same_locale() {
-    local wanted present
-    wanted=$(sed 1q "$tmp/properties")
-    present=$(sed 1q "$tmp/target.properties")
-    if [ "${wanted//UTF-8/utf8}" != "${present//UTF-8/utf8}" ]; then
-      wanted=$(sed 's/.*template0 //;s/;$//;q' "$tmp/properties" | unmask)
-      fail "The backup needs a database with $wanted. Create one, or $USE_MERGE."
-    fi
+  local wanted present
+  wanted=$(sed 1q "$tmp/properties")
+  present=$(sed 1q "$tmp/target.properties")
+  if [ "${wanted//UTF-8/utf8}" != "${present//UTF-8/utf8}" ]; then
+  wanted=$(sed 's/.*template0 //;s/;$//;q' "$tmp/properties" | unmask)
+  fail "The backup needs a database with $wanted. Create one, or $USE_MERGE."
+  fi
   }
 
   adopt_foreign_objects() {
-    local owners locked_out
-    owners=$(sort -u "$tmp/owners")
-    locked_out=$(sql "$home_db" -v owners="$owners" <<<"
-      SELECT string_agg(rolname, ', ') FROM pg_roles r, pg_database
-      WHERE datname = current_database() AND pg_get_userbyid(datdba) <> current_user
-        AND NOT rolsuper AND rolname !~ '^pg_'
-        AND r.oid IN (SELECT to_regrole(unnest(string_to_array(:'owners', E'\n'))))
-        AND NOT pg_has_role(r.oid, current_user, 'USAGE')")
-    if [ -n "$locked_out" ]; then
-      fail "PGUSER cannot restore the objects of $locked_out with their owners. $USE_OWNER."
-    fi
-    warn "PGUSER now owns the restored objects, because it cannot assign the owners of: $(name_foreign_objects)."
-    add_restore_option --no-owner
-    only_types '(COMMENT - )?EXTENSION' <"$tmp/foreign" >"$tmp/list"
-    without_lines "$tmp/list" <"$tmp/all" >"$tmp/own"
+  local owners locked_out
+  owners=$(sort -u "$tmp/owners")
+  locked_out=$(sql "$home_db" -v owners="$owners" <<<"
+  SELECT string_agg(rolname, ', ') FROM pg_roles r, pg_database
+  WHERE datname = current_database() AND pg_get_userbyid(datdba) <> current_user
+  AND NOT rolsuper AND rolname !~ '^pg_'
+  AND r.oid IN (SELECT to_regrole(unnest(string_to_array(:'owners', E'\n'))))
+  AND NOT pg_has_role(r.oid, current_user, 'USAGE')")
+  if [ -n "$locked_out" ]; then
+  fail "PGUSER cannot restore the objects of $locked_out with their owners. $USE_OWNER."
+  fi
+  warn "PGUSER now owns the restored objects, because it cannot assign the owners of: $(name_foreign_objects)."
+  add_restore_option --no-owner
+  only_types '(COMMENT - )?EXTENSION' <"$tmp/foreign" >"$tmp/list"
+  without_lines "$tmp/list" <"$tmp/all" >"$tmp/own"
   }
 
   load_in_place() {
-    touch "$tmp/loading"
-    transaction_sql | load "$home_db"
-    rm "$tmp/loading"
+  touch "$tmp/loading"
+  transaction_sql | load "$home_db"
+  rm "$tmp/loading"
   }
 
   transaction_sql() {
-    echo "BEGIN; SELECT array($ATTACHED) AS attached \gset"
-    if [ "$mode" = exact ]; then
-      set_restoring_sql on
-      render_drops "$tmp/target" "$tmp/target.own"
-      set_restoring_sql off
-      echo 'SELECT count(lo_unlink(oid)) FROM pg_largeobject_metadata;'
-      if ! cmp -s <(sed 1d "$tmp/properties") <(sed 1d "$tmp/target.properties"); then
-        properties_sql "$tmp/target.properties"
-      fi
-    else
-      detach_kept_sql
-      render_drops dump "$tmp/own"
-    fi
-    echo "SELECT format('DO %L', format('BEGIN RAISE USING MESSAGE = %L; END', 'must be owner of ' || name))
-      FROM (SELECT unnest(:'attached'::text[]) EXCEPT $ATTACHED) lost(name) \gexec"
+  echo "BEGIN; SELECT array($ATTACHED) AS attached \gset"
+  if [ "$mode" = exact ]; then
+  set_restoring_sql on
+  render_drops "$tmp/target" "$tmp/target.own"
+  set_restoring_sql off
+  echo 'SELECT count(lo_unlink(oid)) FROM pg_largeobject_metadata;'
+  if ! cmp -s <(sed 1d "$tmp/properties") <(sed 1d "$tmp/target.properties"); then
+  properties_sql "$tmp/target.properties"
+  fi
+  else
+  detach_kept_sql
+  render_drops dump "$tmp/own"
+  fi
+  echo "SELECT format('DO %L', format('BEGIN RAISE USING MESSAGE = %L; END', 'must be owner of ' || name))
+  FROM (SELECT unnest(:'attached'::text[]) EXCEPT $ATTACHED) lost(name) \gexec"
 
-    reset_default_privileges_sql
-    foundation_sql "$tmp/own"
-    without_types "$FOUNDATION" <"$tmp/own" | render in-transaction
-    end_restoring_sql
-    attach_kept_sql
-    if [ "$mode" = merge ]; then printf '%s\n' "SELECT :'redo' \gexec"; fi
-    printf '%s\n' 'SELECT pg_catalog.txid_current() \g :tmp/committing' 'COMMIT;'
+  reset_default_privileges_sql
+  foundation_sql "$tmp/own"
+  without_types "$FOUNDATION" <"$tmp/own" | render in-transaction
+  end_restoring_sql
+  attach_kept_sql
+  if [ "$mode" = merge ]; then printf '%s\n' "SELECT :'redo' \gexec"; fi
+  printf '%s\n' 'SELECT pg_catalog.txid_current() \g :tmp/committing' 'COMMIT;'
   }
 
   reset_default_privileges_sql() {
-    cat <<'SQL'
+  cat <<'SQL'
   SELECT coalesce(string_agg(CASE WHEN added THEN take ELSE give END, '' ORDER BY added DESC), '') AS undo,
-    coalesce(string_agg(CASE WHEN added THEN give ELSE take END, '' ORDER BY added), '') AS redo
+  coalesce(string_agg(CASE WHEN added THEN give ELSE take END, '' ORDER BY added), '') AS redo
   FROM pg_default_acl,
-    LATERAL (
-      SELECT true AS added, * FROM unnest(defaclacl) i, aclexplode(ARRAY[i])
-      UNION ALL
-      SELECT false, NULL, * FROM aclexplode(acldefault(translate(defaclobjtype::text, 'S', 's')::"char", defaclrole))
-      WHERE defaclnamespace = 0) a,
-    concat('ALTER DEFAULT PRIVILEGES FOR ROLE ', defaclrole::regrole,
-      ' IN SCHEMA ' || nullif(defaclnamespace, 0)::regnamespace) head,
-    concat(privilege_type, ' ON ',
-      ('{TABLES,SEQUENCES,FUNCTIONS,TYPES,SCHEMAS,LARGE OBJECTS}'::text[])[strpos('rSfTnL', defaclobjtype::text)]) what,
-    coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC') who,
-    format('%s GRANT %s TO %s%s;', head, what, who, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END) give,
-    format('%s REVOKE %s FROM %s;', head, what, who) take
+  LATERAL (
+  SELECT true AS added, * FROM unnest(defaclacl) i, aclexplode(ARRAY[i])
+  UNION ALL
+  SELECT false, NULL, * FROM aclexplode(acldefault(translate(defaclobjtype::text, 'S', 's')::"char", defaclrole))
+  WHERE defaclnamespace = 0) a,
+  concat('ALTER DEFAULT PRIVILEGES FOR ROLE ', defaclrole::regrole,
+  ' IN SCHEMA ' || nullif(defaclnamespace, 0)::regnamespace) head,
+  concat(privilege_type, ' ON ',
+  ('{TABLES,SEQUENCES,FUNCTIONS,TYPES,SCHEMAS,LARGE OBJECTS}'::text[])[strpos('rSfTnL', defaclobjtype::text)]) what,
+  coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC') who,
+  format('%s GRANT %s TO %s%s;', head, what, who, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END) give,
+  format('%s REVOKE %s FROM %s;', head, what, who) take
   WHERE pg_has_role(defaclrole, 'USAGE') \gset
   SELECT :'undo' \gexec
   SQL
   }
 
   confirm_in_place() {
-    if [ ! -e "$tmp/committing" ]; then fail 'The dump ends inside a statement. Use another Backup.'; fi
-    if [ -s "$tmp/unvalidated" ]; then
-      warn 'Kept rows refer to rows that the Backup lacks, so these foreign keys are now NOT VALID:' \
-        "$(enumerate <"$tmp/unvalidated")."
-    fi
-    if [ -n "$swap_obstacle" ]; then
-      warn "The database was restored in place, without a copy for undo: $swap_obstacle."
-    fi
+  if [ ! -e "$tmp/committing" ]; then fail 'The dump ends inside a statement. Use another Backup.'; fi
+  if [ -s "$tmp/unvalidated" ]; then
+  warn 'Kept rows refer to rows that the Backup lacks, so these foreign keys are now NOT VALID:' \
+  "$(enumerate <"$tmp/unvalidated")."
+  fi
+  if [ -n "$swap_obstacle" ]; then
+  warn "The database was restored in place, without a copy for undo: $swap_obstacle."
+  fi
   }
 postgres/index-memory.sh: |
   
   INDEX_MEMORY=${INDEX_MEMORY_MB:-256}
 
   check_index_memory() {
-    if [[ ! $INDEX_MEMORY =~ ^[1-9][0-9]{0,5}$ ]]; then
-      fail "The parameter indexMemoryMB is \"$INDEX_MEMORY\". Set it to a number of megabytes, such as 512."
-    fi
+  if [[ ! $INDEX_MEMORY =~ ^[1-9][0-9]{0,5}$ ]]; then
+  fail "The parameter indexMemoryMB is \"$INDEX_MEMORY\". Set it to a number of megabytes, such as 512."
+  fi
   }
 
   with_index_memory() {
-    local raise="SELECT set_config(name, greatest(setting::bigint, $INDEX_MEMORY * 1024)::text, false)"
-    raise+=" FROM pg_settings WHERE name = 'maintenance_work_mem';"
-    awk -v raise="$raise" '
-      /^CREATE INDEX .* USING ivfflat / { print raise; print; print "RESET maintenance_work_mem;"; next }
-      { print }'
+  local raise="SELECT set_config(name, greatest(setting::bigint, $INDEX_MEMORY * 1024)::text, false)"
+  raise+=" FROM pg_settings WHERE name = 'maintenance_work_mem';"
+  awk -v raise="$raise" '
+  /^CREATE INDEX .* USING ivfflat / { print raise; print; print "RESET maintenance_work_mem;"; next }
+  { print }'
   }
 postgres/kept.sh: |
   
   check_exclusions() {
-    kept_tables=''
-    if ! grep -q '"excluded": {' "$tmp/record"; then return 0; fi
-    find_losses
-    if [ "${DISCARD_EXCLUDED:-}" != true ]; then refuse_losses; fi
-    if [ -s "$tmp/gone" ]; then
-      warn "These tables were left out of the Backup, and are not restored: $(enumerate <"$tmp/gone")."
-    fi
-    if [ -s "$tmp/emptied" ]; then
-      warn "These tables are now empty, because their rows were left out of the Backup: $(enumerate <"$tmp/emptied")."
-    fi
-    kept_tables=$(<"$tmp/kept")
-    if [ -n "$kept_tables" ]; then keep_dependencies; fi
+  kept_tables=''
+  if ! grep -q '"excluded": {' "$tmp/record"; then return 0; fi
+  find_losses
+  if [ "${DISCARD_EXCLUDED:-}" != true ]; then refuse_losses; fi
+  if [ -s "$tmp/gone" ]; then
+  warn "These tables were left out of the Backup, and are not restored: $(enumerate <"$tmp/gone")."
+  fi
+  if [ -s "$tmp/emptied" ]; then
+  warn "These tables are now empty, because their rows were left out of the Backup: $(enumerate <"$tmp/emptied")."
+  fi
+  kept_tables=$(<"$tmp/kept")
+  if [ -n "$kept_tables" ]; then keep_dependencies; fi
   }
 
   find_losses() {
-    sql "$home_db" -v tmp="$tmp" -v mode="$mode" -v exists="$target_exists" >"$tmp/lost-rows" <<'SQL'
+  sql "$home_db" -v tmp="$tmp" -v mode="$mode" -v exists="$target_exists" >"$tmp/lost-rows" <<'SQL'
   \set record `cat :'tmp'/record`
   SELECT :'record'::jsonb #> '{excluded,tables}' AS gone, :'record'::jsonb #> '{excluded,rows}' AS emptied \gset
   SELECT name FROM jsonb_array_elements_text(:'gone') name \g :tmp/gone
@@ -4473,7 +4473,7 @@ postgres/kept.sh: |
 
   SELECT array(SELECT oid FROM pg_class WHERE :exists AND :'gone'::jsonb ? oid::regclass::text) AS present \gset
   SELECT array(SELECT id FROM unnest(:'present'::oid[]) id
-    WHERE :'mode' = 'merge' AND coalesce(pg_partition_root(id), id) = ANY(:'present'::oid[])) AS kept \gset
+  WHERE :'mode' = 'merge' AND coalesce(pg_partition_root(id), id) = ANY(:'present'::oid[])) AS kept \gset
   SELECT nullif(:'kept', '{}') \g :tmp/kept
   SELECT id::regclass::text FROM unnest(:'present'::oid[]) id WHERE id <> ALL(:'kept'::oid[]) ORDER BY 1 \g :tmp/dropped
 
@@ -4483,74 +4483,74 @@ postgres/kept.sh: |
   }
 
   refuse_losses() {
-    local tables rows advice="To keep the tables, $USE_MERGE" discard='pass --parameter discardExcluded=true'
-    tables=$(enumerate <"$tmp/dropped")
-    rows=$(enumerate <"$tmp/lost-rows")
-    if [ "$mode" = merge ]; then advice='To keep these partitions, detach them first'; fi
-    if [ -n "$tables" ]; then
-      fail "The Backup leaves out $tables, so a restore would drop these tables${rows:+, and remove the rows of $rows}." \
-        "$advice. To have them dropped, $discard."
-    fi
-    if [ -n "$rows" ]; then
-      fail "The Backup leaves out $rows, so a restore would remove their rows. To accept that, $discard."
-    fi
+  local tables rows advice="To keep the tables, $USE_MERGE" discard='pass --parameter discardExcluded=true'
+  tables=$(enumerate <"$tmp/dropped")
+  rows=$(enumerate <"$tmp/lost-rows")
+  if [ "$mode" = merge ]; then advice='To keep these partitions, detach them first'; fi
+  if [ -n "$tables" ]; then
+  fail "The Backup leaves out $tables, so a restore would drop these tables${rows:+, and remove the rows of $rows}." \
+  "$advice. To have them dropped, $discard."
+  fi
+  if [ -n "$rows" ]; then
+  fail "The Backup leaves out $rows, so a restore would remove their rows. To accept that, $discard."
+  fi
   }
 
   list_dependencies() {
-    sql "$home_db" -v kept="$kept_tables" -v encoding="$dump_encoding" <<'SQL'
+  sql "$home_db" -v kept="$kept_tables" -v encoding="$dump_encoding" <<'SQL'
   \encoding :encoding
   WITH RECURSIVE needed(class, id) AS (
-    SELECT 'pg_class'::regclass::oid, unnest(:'kept'::oid[])
-    UNION SELECT d.* FROM needed n, LATERAL (
-      SELECT refclassid, refobjid FROM pg_depend WHERE (classid, objid) = (n.class, n.id)
-      UNION ALL
-      SELECT classid, objid FROM pg_depend WHERE (refclassid, refobjid) = (n.class, n.id) AND deptype IN ('a', 'i')
-    ) d(class, id)
-    WHERE d.id >= 16384 AND (d.class, d.id) NOT IN (
-      SELECT tableoid, oid FROM pg_constraint WHERE contype = 'f'
-      UNION ALL SELECT tableoid, oid FROM pg_class WHERE relkind IN ('r', 'p')))
+  SELECT 'pg_class'::regclass::oid, unnest(:'kept'::oid[])
+  UNION SELECT d.* FROM needed n, LATERAL (
+  SELECT refclassid, refobjid FROM pg_depend WHERE (classid, objid) = (n.class, n.id)
+  UNION ALL
+  SELECT classid, objid FROM pg_depend WHERE (refclassid, refobjid) = (n.class, n.id) AND deptype IN ('a', 'i')
+  ) d(class, id)
+  WHERE d.id >= 16384 AND (d.class, d.id) NOT IN (
+  SELECT tableoid, oid FROM pg_constraint WHERE contype = 'f'
+  UNION ALL SELECT tableoid, oid FROM pg_class WHERE relkind IN ('r', 'p')))
   SELECT concat_ws(' ', type, coalesce(nspname, '-'), name) FROM needed JOIN (
-    SELECT tableoid, oid, 'SEQUENCE', relnamespace, relname::text FROM pg_class WHERE relkind = 'S'
-    UNION ALL SELECT tableoid, oid, CASE typtype WHEN 'd' THEN 'DOMAIN' ELSE 'TYPE' END, typnamespace, typname
-      FROM pg_type
-    UNION ALL SELECT tableoid, oid, 'FUNCTION', pronamespace, format('%s(%s)', proname, oidvectortypes(proargtypes))
-      FROM pg_proc
-    UNION ALL SELECT tableoid, oid, 'COLLATION', collnamespace, collname FROM pg_collation
-    UNION ALL SELECT tableoid, oid, 'EXTENSION', 0, extname FROM pg_extension
-    UNION ALL SELECT tableoid, oid, 'SCHEMA', 0, nspname FROM pg_namespace
+  SELECT tableoid, oid, 'SEQUENCE', relnamespace, relname::text FROM pg_class WHERE relkind = 'S'
+  UNION ALL SELECT tableoid, oid, CASE typtype WHEN 'd' THEN 'DOMAIN' ELSE 'TYPE' END, typnamespace, typname
+  FROM pg_type
+  UNION ALL SELECT tableoid, oid, 'FUNCTION', pronamespace, format('%s(%s)', proname, oidvectortypes(proargtypes))
+  FROM pg_proc
+  UNION ALL SELECT tableoid, oid, 'COLLATION', collnamespace, collname FROM pg_collation
+  UNION ALL SELECT tableoid, oid, 'EXTENSION', 0, extname FROM pg_extension
+  UNION ALL SELECT tableoid, oid, 'SCHEMA', 0, nspname FROM pg_namespace
   ) o(class, id, type, schema, name) USING (class, id) LEFT JOIN pg_namespace s ON s.oid = schema
   SQL
   }
 
   keep_dependencies() {
-    local names
-    list_dependencies >"$tmp/needed"
-    awk -v spared="$tmp/spared" '
-      FILENAME == ARGV[1] { needed[$0]; next }
-      {
-        object = $0
-        sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", object)
-        sub(/^SEQUENCE SET /, "SEQUENCE ", object)
-        sub(/ [^ ]*$/, "", object)
-        if (object in needed) print object >spared
-        else print
-      }' "$tmp/needed" "$tmp/all" >"$tmp/list"
-    mv "$tmp/list" "$tmp/all"
-    if [ -s "$tmp/spared" ]; then
-      names=$(sort -u "$tmp/spared" | sed 's/ /./2;s/ -\./ /' | enumerate)
-      warn "The tables that were left out need these objects, which were kept as they are: $names."
-    fi
+  local names
+  list_dependencies >"$tmp/needed"
+  awk -v spared="$tmp/spared" '
+  FILENAME == ARGV[1] { needed[$0]; next }
+  {
+  object = $0
+  sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", object)
+  sub(/^SEQUENCE SET /, "SEQUENCE ", object)
+  sub(/ [^ ]*$/, "", object)
+  if (object in needed) print object >spared
+  else print
+  }' "$tmp/needed" "$tmp/all" >"$tmp/list"
+  mv "$tmp/list" "$tmp/all"
+  if [ -s "$tmp/spared" ]; then
+  names=$(sort -u "$tmp/spared" | sed 's/ /./2;s/ -\./ /' | enumerate)
+  warn "The tables that were left out need these objects, which were kept as they are: $names."
+  fi
   }
 
   detach_kept_sql() {
-    if [ -z "$kept_tables" ]; then return 0; fi
-    cat <<SQL
+  if [ -z "$kept_tables" ]; then return 0; fi
+  cat <<SQL
   SELECT
-    coalesce(string_agg(format('ALTER TABLE %s DROP CONSTRAINT %I;', conrelid::regclass, conname), ''), '') AS detach,
-    coalesce(array_agg(
-      format('ALTER TABLE %s ADD CONSTRAINT %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid))
-    ), '{}') AS attach,
-    coalesce(array_agg(conname) FILTER (WHERE convalidated), '{}') AS validated
+  coalesce(string_agg(format('ALTER TABLE %s DROP CONSTRAINT %I;', conrelid::regclass, conname), ''), '') AS detach,
+  coalesce(array_agg(
+  format('ALTER TABLE %s ADD CONSTRAINT %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid))
+  ), '{}') AS attach,
+  coalesce(array_agg(conname) FILTER (WHERE convalidated), '{}') AS validated
   FROM pg_constraint
   WHERE contype = 'f' AND conparentid = 0 AND conrelid = ANY('$kept_tables') AND confrelid <> ALL('$kept_tables') \gset
   SELECT :'detach' \gexec
@@ -4558,10 +4558,10 @@ postgres/kept.sh: |
   }
 
   attach_kept_sql() {
-    if [ -z "$kept_tables" ]; then return 0; fi
-    cat <<SQL
+  if [ -z "$kept_tables" ]; then return 0; fi
+  cat <<SQL
   SELECT format('DO %L',
-    format('BEGIN %s; EXCEPTION WHEN foreign_key_violation THEN %s NOT VALID; END', command, command))
+  format('BEGIN %s; EXCEPTION WHEN foreign_key_violation THEN %s NOT VALID; END', command, command))
   FROM unnest(:'attach'::text[]) command \gexec
   SELECT conname FROM pg_constraint
   WHERE conrelid = ANY('$kept_tables') AND conname = ANY(:'validated') AND NOT convalidated \g :tmp/unvalidated
@@ -4570,57 +4570,57 @@ postgres/kept.sh: |
 postgres/login.sh: |
   
   use_login() {
-    local advice=''
-    if [ "${PGUSER:-}:${PGPASSWORD:-}" != "${OWN_PGUSER:-}:${OWN_PGPASSWORD:-}" ]; then
-      advice='Check the Secret <application>-restore.'
-    fi
-    if ! has_own_secret; then
-      find_login
-      export PGHOST=${PGHOST:-$DB_HOST} PGPORT=${PGPORT:-$DB_PORT}
-      export PGUSER=${PGUSER:-$DB_USER} PGPASSWORD=${PGPASSWORD:-$DB_PASSWORD}
-      if [ "$DB_NAME" != '*' ]; then export PGDATABASE=${PGDATABASE:-$DB_NAME}; fi
-    fi
-    use_ca
-    if [ "$step" != verify ]; then await_address probe_at "${PGHOST:-}" "${PGPORT:-}"; fi
-    if [ "${PGHOST:-}" = "${DB_HOST:-?}" ] && find_primary_pod is_primary_at; then
-      export PGHOST=$DB_HOST PGPORT=$DB_PORT
-    fi
-    LOGIN_ADVICE=${advice:-$(login_advice)}
-    export LOGIN_ADVICE
+  local advice=''
+  if [ "${PGUSER:-}:${PGPASSWORD:-}" != "${OWN_PGUSER:-}:${OWN_PGPASSWORD:-}" ]; then
+  advice='Check the Secret <application>-restore.'
+  fi
+  if ! has_own_secret; then
+  find_login
+  export PGHOST=${PGHOST:-$DB_HOST} PGPORT=${PGPORT:-$DB_PORT}
+  export PGUSER=${PGUSER:-$DB_USER} PGPASSWORD=${PGPASSWORD:-$DB_PASSWORD}
+  if [ "$DB_NAME" != '*' ]; then export PGDATABASE=${PGDATABASE:-$DB_NAME}; fi
+  fi
+  use_ca
+  if [ "$step" != verify ]; then await_address probe_at "${PGHOST:-}" "${PGPORT:-}"; fi
+  if [ "${PGHOST:-}" = "${DB_HOST:-?}" ] && find_primary_pod is_primary_at; then
+  export PGHOST=$DB_HOST PGPORT=$DB_PORT
+  fi
+  LOGIN_ADVICE=${advice:-$(login_advice)}
+  export LOGIN_ADVICE
   }
 
   use_ca() {
-    local ca
-    ca=${DB_CA_FILE-$(ca_file "${PGHOST:-}")}
-    if [[ -z $ca || -n ${PGSSLROOTCERT:-} ]]; then return 0; fi
-    export PGSSLMODE=${PGSSLMODE:-verify-ca}
-    if [[ $PGSSLMODE = verify-* ]]; then export PGSSLROOTCERT=$ca; fi
+  local ca
+  ca=${DB_CA_FILE-$(ca_file "${PGHOST:-}")}
+  if [[ -z $ca || -n ${PGSSLROOTCERT:-} ]]; then return 0; fi
+  export PGSSLMODE=${PGSSLMODE:-verify-ca}
+  if [[ $PGSSLMODE = verify-* ]]; then export PGSSLROOTCERT=$ca; fi
   }
 
   probe_at() { # HOST PORT
-    local host=$1 port=$2
-    PGHOST=$host PGPORT=$port PGPASSWORD='' PGCONNECT_TIMEOUT=5 run_psql "${PGDATABASE:-postgres}" -c ''
+  local host=$1 port=$2
+  PGHOST=$host PGPORT=$port PGPASSWORD='' PGCONNECT_TIMEOUT=5 run_psql "${PGDATABASE:-postgres}" -c ''
   }
 
   is_primary_at() { # HOST PORT
-    local host=$1 port=$2
-    [ "$(PGHOST=$host PGPORT=$port PGCONNECT_TIMEOUT=5 run_psql postgres -c 'SELECT pg_is_in_recovery()')" = f ]
+  local host=$1 port=$2
+  [ "$(PGHOST=$host PGPORT=$port PGCONNECT_TIMEOUT=5 run_psql postgres -c 'SELECT pg_is_in_recovery()')" = f ]
   }
 
   is_plain() { # NAME
-    local name=$1
-    [[ -n $name && $name != *=* && $name != *://* && $name != *$'\n'* ]]
+  local name=$1
+  [[ -n $name && $name != *=* && $name != *://* && $name != *$'\n'* ]]
   }
 
   require_plain() { # NAME
-    local name=$1
-    if ! is_plain "$name"; then
-      fail "The database \"$name\" cannot be selected by name. Rename it, or give it its own Plan and Secret."
-    fi
+  local name=$1
+  if ! is_plain "$name"; then
+  fail "The database \"$name\" cannot be selected by name. Rename it, or give it its own Plan and Secret."
+  fi
   }
 
   refuse_connection_string() { # MESSAGE...
-    if ! is_plain "${PGDATABASE:-unset}"; then fail "$@"; fi
+  if ! is_plain "${PGDATABASE:-unset}"; then fail "$@"; fi
   }
 postgres/matches.sh: |
   . "${0%/*}/../shared/unmatched.sh"
@@ -4628,200 +4628,200 @@ postgres/matches.sh: |
   share_matches() { export MATCHES=${MATCHES:-$tmp}; }
 
   collect_matches() {
-    collect_matches_of excludeTables "${EXCLUDE_TABLES:-}" defined
-    collect_matches_of excludeRows "${EXCLUDE_ROWS:-}" filled
+  collect_matches_of excludeTables "${EXCLUDE_TABLES:-}" defined
+  collect_matches_of excludeRows "${EXCLUDE_ROWS:-}" filled
   }
 
   collect_matches_of() { # PARAMETER PATTERNS FILE in $tmp with the oids of the tables that the dump holds
-    local parameter=$1 patterns=$2 held=$3 pattern found
-    if [ -z "$patterns" ]; then return 0; fi
-    while IFS= read -r pattern; do
-      if [[ $pattern = *'*'* ]]; then continue; fi
-      found=$(sql "$PGDATABASE" -v pattern="$pattern" <<<'RESET search_path; \dtvmsE :pattern')
-      if [ -n "$found" ]; then printf '%s\n' "$pattern"; fi
-    done <<<"${patterns//,/$'\n'}" >>"$MATCHES/$parameter.matched"
-    sql "$PGDATABASE" -v file="$tmp/$held" >>"$MATCHES/$parameter.held" <<'SQL'
+  local parameter=$1 patterns=$2 held=$3 pattern found
+  if [ -z "$patterns" ]; then return 0; fi
+  while IFS= read -r pattern; do
+  if [[ $pattern = *'*'* ]]; then continue; fi
+  found=$(sql "$PGDATABASE" -v pattern="$pattern" <<<'RESET search_path; \dtvmsE :pattern')
+  if [ -n "$found" ]; then printf '%s\n' "$pattern"; fi
+  done <<<"${patterns//,/$'\n'}" >>"$MATCHES/$parameter.matched"
+  sql "$PGDATABASE" -v file="$tmp/$held" >>"$MATCHES/$parameter.held" <<'SQL'
   \set held `paste -sd, :'file'`
   SELECT oid::regclass FROM pg_class WHERE relkind IN ('r', 'p') AND oid IN (
-    SELECT unnest(ARRAY[id, pg_partition_root(id)]) FROM unnest(string_to_array(:'held', ',')::oid[]) id)
+  SELECT unnest(ARRAY[id, pg_partition_root(id)]) FROM unnest(string_to_array(:'held', ',')::oid[]) id)
   SQL
   }
 
   report_unmatched_tables() {
-    report_unmatched_of excludeTables "${EXCLUDE_TABLES:-}"
-    report_unmatched_of excludeRows "${EXCLUDE_ROWS:-}"
+  report_unmatched_of excludeTables "${EXCLUDE_TABLES:-}"
+  report_unmatched_of excludeRows "${EXCLUDE_ROWS:-}"
   }
 
   report_unmatched_of() { # PARAMETER PATTERNS
-    local parameter=$1 patterns=$2
-    if [ -z "$patterns" ]; then return 0; fi
-    { grep -vxFf "$MATCHES/$parameter.matched" <<<"${patterns//,/$'\n'}" || true; } |
-      report_unmatched "$parameter" table "$MATCHES/$parameter.held" >>"$tmp/warnings"
+  local parameter=$1 patterns=$2
+  if [ -z "$patterns" ]; then return 0; fi
+  { grep -vxFf "$MATCHES/$parameter.matched" <<<"${patterns//,/$'\n'}" || true; } |
+  report_unmatched "$parameter" table "$MATCHES/$parameter.held" >>"$tmp/warnings"
   }
 postgres/method.sh: |
   
   choose_method() {
-    local table
-    method=in-place
-    swap_obstacle=''
-    if [ "$mode" = merge ]; then return 0; fi
-    if [ -z "$admin_db" ]; then
-      swap_obstacle='PGUSER cannot connect to postgres or template1'
-    elif [[ $target = template1 && ${swaps_postgres:-} = true ]]; then
-      swap_obstacle='the swap of postgres needs a session in template1'
-    elif $target_exists && [[ $owns_target = f || -s $tmp/foreign ]]; then
-      table=$(first_foreign_table)
-      if [[ $owns_target != t && -n $table ]]; then fail "PGUSER owns neither the database nor $table. $USE_OWNER."; fi
-      swap_obstacle='the role does not own the database'
-      if [ -s "$tmp/foreign" ]; then swap_obstacle="the role does not own $(name_foreign_objects)"; fi
-    else
-      method=swap
-      if [ "$target" = postgres ]; then swaps_postgres=true; fi
-    fi
+  local table
+  method=in-place
+  swap_obstacle=''
+  if [ "$mode" = merge ]; then return 0; fi
+  if [ -z "$admin_db" ]; then
+  swap_obstacle='PGUSER cannot connect to postgres or template1'
+  elif [[ $target = template1 && ${swaps_postgres:-} = true ]]; then
+  swap_obstacle='the swap of postgres needs a session in template1'
+  elif $target_exists && [[ $owns_target = f || -s $tmp/foreign ]]; then
+  table=$(first_foreign_table)
+  if [[ $owns_target != t && -n $table ]]; then fail "PGUSER owns neither the database nor $table. $USE_OWNER."; fi
+  swap_obstacle='the role does not own the database'
+  if [ -s "$tmp/foreign" ]; then swap_obstacle="the role does not own $(name_foreign_objects)"; fi
+  else
+  method=swap
+  if [ "$target" = postgres ]; then swaps_postgres=true; fi
+  fi
   }
 
   try_scratch() {
-    if create_scratch; then return 0; fi
-    if ! $target_exists; then exit 1; fi
-    if ! grep -aqE 'permission denied|must (be|have) |pg_hba|can only create extension' "$tmp/errors"; then exit 1; fi
-    method=in-place
-    swap_obstacle=$(cause)
-    swap_obstacle=${swap_obstacle%%. *}
-    abandon_scratch 2>/dev/null
-    forget_errors
+  if create_scratch; then return 0; fi
+  if ! $target_exists; then exit 1; fi
+  if ! grep -aqE 'permission denied|must (be|have) |pg_hba|can only create extension' "$tmp/errors"; then exit 1; fi
+  method=in-place
+  swap_obstacle=$(cause)
+  swap_obstacle=${swap_obstacle%%. *}
+  abandon_scratch 2>/dev/null
+  forget_errors
   }
 postgres/pack.sh: |
   
   dump_one() { # SCRIPT
-    local script=$1
-    record_other_databases
-    if ! bash "$script" 2>&3; then
-      trap - EXIT
-      exit 1
-    fi
-    expect_tables dump
-    cat "$log" >>"$tmp/warnings"
-    report_unmatched_tables
-    succeed >/dev/null
+  local script=$1
+  record_other_databases
+  if ! bash "$script" 2>&3; then
+  trap - EXIT
+  exit 1
+  fi
+  expect_tables dump
+  cat "$log" >>"$tmp/warnings"
+  report_unmatched_tables
+  succeed >/dev/null
   }
 
   dump_all() { # SCRIPT
-    local script=$1 names name directory directories=() listed
-    refuse_connection_string 'PGDATABASE is a connection string. To select databases, use PGHOST and PGUSER instead.'
-    select_databases >"$tmp/names"
-    mapfile -d '' names <"$tmp/names"
-    if [ ${#names[@]} = 0 ]; then
-      mark_if_server_is_empty
-      fail "The server has no database to back up. Check the Secret, $ANNOTATION.databases and .excludeDatabases."
-    fi
-    for name in "${names[@]}"; do
-      directory=$((${#directories[@]} + 1))-${name//[^A-Za-z0-9_-]/_}
-      directories+=("$directory")
-      dump_into "$script" "$directory" "$name"
-    done
-    expect_tables "${directories[@]/%//dump}"
-    move_into_tar dump "${directories[@]}"
-    if [ -f "$tmp/sizes" ]; then sort -n "$tmp/sizes" | tail -n1 >data-bytes; fi
-    listed=$(printf '%s\n' "${names[@]}" | enumerate)
-    note "The Backup has the databases $listed. To restore one alone, pass --parameter database=NAME."
-    report_unmatched_databases "${names[@]}"
-    report_unmatched_tables
-    pass_on_success
+  local script=$1 names name directory directories=() listed
+  refuse_connection_string 'PGDATABASE is a connection string. To select databases, use PGHOST and PGUSER instead.'
+  select_databases >"$tmp/names"
+  mapfile -d '' names <"$tmp/names"
+  if [ ${#names[@]} = 0 ]; then
+  mark_if_server_is_empty
+  fail "The server has no database to back up. Check the Secret, $ANNOTATION.databases and .excludeDatabases."
+  fi
+  for name in "${names[@]}"; do
+  directory=$((${#directories[@]} + 1))-${name//[^A-Za-z0-9_-]/_}
+  directories+=("$directory")
+  dump_into "$script" "$directory" "$name"
+  done
+  expect_tables "${directories[@]/%//dump}"
+  move_into_tar dump "${directories[@]}"
+  if [ -f "$tmp/sizes" ]; then sort -n "$tmp/sizes" | tail -n1 >data-bytes; fi
+  listed=$(printf '%s\n' "${names[@]}" | enumerate)
+  note "The Backup has the databases $listed. To restore one alone, pass --parameter database=NAME."
+  report_unmatched_databases "${names[@]}"
+  report_unmatched_tables
+  pass_on_success
   }
 
   dump_into() { # SCRIPT DIRECTORY NAME
-    local script=$1 directory=$2 name=$3
-    require_plain "$name"
-    mkdir "$directory"
-    printf %s "$name" >"$directory/name"
-    run_child "$script" "$directory" "$name" PGDATABASE="$name" || pass_on_failure "Database $name: $(<"$tmp/message")"
-    if [ -f "$directory/data-bytes" ]; then
-      cat "$directory/data-bytes" >>"$tmp/sizes"
-      rm "$directory/data-bytes"
-    fi
+  local script=$1 directory=$2 name=$3
+  require_plain "$name"
+  mkdir "$directory"
+  printf %s "$name" >"$directory/name"
+  run_child "$script" "$directory" "$name" PGDATABASE="$name" || pass_on_failure "Database $name: $(<"$tmp/message")"
+  if [ -f "$directory/data-bytes" ]; then
+  cat "$directory/data-bytes" >>"$tmp/sizes"
+  rm "$directory/data-bytes"
+  fi
   }
 
   expect_tables() { # ARCHIVE...
-    local archive tables advice="If that is intended, name the databases in $ANNOTATION.databases."
-    if [[ ${DATABASES:-*} != *'*'* ]]; then return 0; fi
-    for archive; do
-      tables=$(pg_restore -l "$archive" | grep -acE '^[0-9]+; 1259 [0-9]+ TABLE ') || true
-      if [ "$tables" != 0 ]; then return 0; fi
-    done
-    record uncertain "The Backup has no table. Check the server and the Secret. $advice"
+  local archive tables advice="If that is intended, name the databases in $ANNOTATION.databases."
+  if [[ ${DATABASES:-*} != *'*'* ]]; then return 0; fi
+  for archive; do
+  tables=$(pg_restore -l "$archive" | grep -acE '^[0-9]+; 1259 [0-9]+ TABLE ') || true
+  if [ "$tables" != 0 ]; then return 0; fi
+  done
+  record uncertain "The Backup has no table. Check the server and the Secret. $advice"
   }
 postgres/parallel.sh: |
   
   can_load_directly() { # DATABASE
-    local database=$1 client server
-    if [ -e "$tmp/balanced" ] || grep -q '^ALTER FOREIGN' "$tmp/skipped"; then return 1; fi
-    client=$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
-    server=$(sql "$database" <<<'SHOW server_version_num') || return
-    [ "$client" -le $((server / 10000)) ]
+  local database=$1 client server
+  if [ -e "$tmp/balanced" ] || grep -q '^ALTER FOREIGN' "$tmp/skipped"; then return 1; fi
+  client=$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
+  server=$(sql "$database" <<<'SHOW server_version_num') || return
+  [ "$client" -le $((server / 10000)) ]
   }
 
   load_directly() { # DATABASE COMMAND that tells whether the server has room for a number of sorts
-    local database=$1 has_room=$2 jobs last_types=(ROWS) types
-    jobs=$(count_jobs)
-    if has_hypertables; then jobs=1; fi
-    if [ "$jobs" != 1 ] && ! has_extension_indexes && "$has_room" "$jobs"; then last_types+=('INDEX|(FK )?CONSTRAINT'); fi
-    if [ "$jobs" != 1 ]; then load_extension_rows "$database"; fi
-    for types in "${last_types[@]}"; do load_up_to "$database" "$jobs" "$types"; done
+  local database=$1 has_room=$2 jobs last_types=(ROWS) types
+  jobs=$(count_jobs)
+  if has_hypertables; then jobs=1; fi
+  if [ "$jobs" != 1 ] && ! has_extension_indexes && "$has_room" "$jobs"; then last_types+=('INDEX|(FK )?CONSTRAINT'); fi
+  if [ "$jobs" != 1 ]; then load_extension_rows "$database"; fi
+  for types in "${last_types[@]}"; do load_up_to "$database" "$jobs" "$types"; done
   }
 
   count_jobs() {
-    local bytes
-    bytes=$(stat -c %s dump)
-    sql "$home_db" -v most="${RESTORE_JOBS:-}" -v bytes="$bytes" <<'SQL'
+  local bytes
+  bytes=$(stat -c %s dump)
+  sql "$home_db" -v most="${RESTORE_JOBS:-}" -v bytes="$bytes" <<'SQL'
   SELECT greatest(1, least(coalesce(nullif(:'most', '')::int, CASE WHEN :bytes < 16e6 THEN 1 ELSE 4 END),
-    current_setting('max_connections')::int - (SELECT count(*) FROM pg_stat_activity) - 10,
-    nullif(rolconnlimit, -1) - (SELECT count(*) FROM pg_stat_activity WHERE usename = session_user) - 5))
+  current_setting('max_connections')::int - (SELECT count(*) FROM pg_stat_activity) - 10,
+  nullif(rolconnlimit, -1) - (SELECT count(*) FROM pg_stat_activity WHERE usename = session_user) - 5))
   FROM pg_roles WHERE rolname = session_user
   SQL
   }
 
   has_extension_indexes() {
-    only_types INDEX <"$tmp/remaining" | definitions dump | grep -a '^CREATE ' |
-      grep -avE ' USING (btree|hash|gin|gist|spgist|brin) ' >/dev/null
+  only_types INDEX <"$tmp/remaining" | definitions dump | grep -a '^CREATE ' |
+  grep -avE ' USING (btree|hash|gin|gist|spgist|brin) ' >/dev/null
   }
 
   load_extension_rows() { # DATABASE
-    local database=$1
-    awk '
-      $2 == 1259 && $4 == "TABLE" { defined[$3] }
-      $4 == "ROWS" && !($3 in defined)' "$tmp/all" >"$tmp/extension-rows"
-    if [ ! -s "$tmp/extension-rows" ]; then return 0; fi
-    awk '$4 == "ROWS" { exit } { print }' "$tmp/remaining" >"$tmp/next"
-    cat "$tmp/extension-rows" >>"$tmp/next"
-    load_entries "$database" 1 "$tmp/next"
+  local database=$1
+  awk '
+  $2 == 1259 && $4 == "TABLE" { defined[$3] }
+  $4 == "ROWS" && !($3 in defined)' "$tmp/all" >"$tmp/extension-rows"
+  if [ ! -s "$tmp/extension-rows" ]; then return 0; fi
+  awk '$4 == "ROWS" { exit } { print }' "$tmp/remaining" >"$tmp/next"
+  cat "$tmp/extension-rows" >>"$tmp/next"
+  load_entries "$database" 1 "$tmp/next"
   }
 
   load_up_to() { # DATABASE JOBS PATTERN
-    local database=$1 jobs=$2 types=$3 last
-    last=$(only_types "$types" <"$tmp/remaining" | tail -n1)
-    if [ -z "$last" ]; then return 0; fi
-    sed "/^${last%%;*};/q" "$tmp/remaining" >"$tmp/next"
-    load_entries "$database" "$jobs" "$tmp/next"
+  local database=$1 jobs=$2 types=$3 last
+  last=$(only_types "$types" <"$tmp/remaining" | tail -n1)
+  if [ -z "$last" ]; then return 0; fi
+  sed "/^${last%%;*};/q" "$tmp/remaining" >"$tmp/next"
+  load_entries "$database" "$jobs" "$tmp/next"
   }
 
   load_entries() { # DATABASE JOBS FILE
-    local database=$1 jobs=$2 entries=$3 settings
-    without_types 'ACL|DEFAULT ACL' <"$entries" >"$tmp/direct"
-    settings=$(print_job_settings "$jobs")
-    PGAPPNAME="$PGAPPNAME load" PGOPTIONS="${PGOPTIONS:-} $settings" \
-      pg_restore -w --exit-on-error --jobs="$jobs" ${restore_options:-} -L "$tmp/direct" -d "$database" dump
-    without_lines "$tmp/direct" <"$tmp/remaining" >"$tmp/list"
-    mv "$tmp/list" "$tmp/remaining"
+  local database=$1 jobs=$2 entries=$3 settings
+  without_types 'ACL|DEFAULT ACL' <"$entries" >"$tmp/direct"
+  settings=$(print_job_settings "$jobs")
+  PGAPPNAME="$PGAPPNAME load" PGOPTIONS="${PGOPTIONS:-} $settings" \
+  pg_restore -w --exit-on-error --jobs="$jobs" ${restore_options:-} -L "$tmp/direct" -d "$database" dump
+  without_lines "$tmp/direct" <"$tmp/remaining" >"$tmp/list"
+  mv "$tmp/list" "$tmp/remaining"
   }
 
   print_job_settings() { # JOBS
-    local jobs=$1
-    sql "$home_db" -v jobs="$jobs" <<'SQL'
+  local jobs=$1
+  sql "$home_db" -v jobs="$jobs" <<'SQL'
   SELECT string_agg(format('-c %s=%s', name, value), ' ') FROM pg_settings JOIN (VALUES
-    ('synchronous_commit', 'off'),
-    ('default_transaction_read_only', 'off'),
-    ('client_connection_check_interval', '1s'),
-    ('maintenance_work_mem', greatest(1024, pg_size_bytes(current_setting('maintenance_work_mem')) / 1024 / :jobs)::text)
+  ('synchronous_commit', 'off'),
+  ('default_transaction_read_only', 'off'),
+  ('client_connection_check_interval', '1s'),
+  ('maintenance_work_mem', greatest(1024, pg_size_bytes(current_setting('maintenance_work_mem')) / 1024 / :jobs)::text)
   ) wanted(name, value) USING (name)
   SQL
   }
@@ -4829,49 +4829,49 @@ postgres/passwords.sh: |
   . "${0%/*}/../shared/accounts.sh"
 
   system_identifier() { # DATABASE
-    sql "$1" <<<'SELECT system_identifier FROM pg_control_system()' 2>/dev/null || true
+  sql "$1" <<<'SELECT system_identifier FROM pg_control_system()' 2>/dev/null || true
   }
 
   record_hashes() { # IDENTIFIER
-    local identifier=$1
-    if [ ! -s roles ]; then return 0; fi
-    sql "$PGDATABASE" <<'SQL' | keep_passwords "$identifier" || note "The passwords could not be read: $(cause)"
+  local identifier=$1
+  if [ ! -s roles ]; then return 0; fi
+  sql "$PGDATABASE" <<'SQL' | keep_passwords "$identifier" || note "The passwords could not be read: $(cause)"
   \set record `cat roles`
   SELECT has_table_privilege('pg_authid', 'SELECT') AS readable \gset
   \if :readable
-    SELECT encode(convert_to(rolname, 'UTF8'), 'hex') || ' ' || encode(convert_to(rolpassword, 'UTF8'), 'hex')
-    FROM pg_authid JOIN jsonb_to_recordset(:'record'::jsonb->'roles') r(name text) ON name = rolname WHERE rolcanlogin;
+  SELECT encode(convert_to(rolname, 'UTF8'), 'hex') || ' ' || encode(convert_to(rolpassword, 'UTF8'), 'hex')
+  FROM pg_authid JOIN jsonb_to_recordset(:'record'::jsonb->'roles') r(name text) ON name = rolname WHERE rolcanlogin;
   \endif
   SQL
   }
 
   list_usable_hashes() { # DATABASE
-    if [ -f "$PASSWORDS" ]; then usable_passwords "$(system_identifier "$1")" "${PGHOST:-}"; fi
+  if [ -f "$PASSWORDS" ]; then usable_passwords "$(system_identifier "$1")" "${PGHOST:-}"; fi
   }
 
   set_passwords_sql() {
-    if [ ! -s "$tmp/hashes" ]; then return 0; fi
-    cat <<'SQL'
+  if [ ! -s "$tmp/hashes" ]; then return 0; fi
+  cat <<'SQL'
   SELECT :'logins' <> '{}' AND has_database_privilege(current_database(), 'TEMPORARY') AS possible \gset
   \if :possible
-    \set SHOW_CONTEXT never
-    SELECT set_config('minutehand.logins', :'logins', true) \g /dev/null
-    SELECT set_config(name, value, true) FROM pg_settings JOIN (VALUES ('log_error_verbosity', 'terse'),
-      ('md5_password_warnings', 'off'), ('pg_stat_statements.track', 'none'), ('pgaudit.log', 'none')
-    ) quiet(name, value) USING (name) WHERE :'super' OR context = 'user' \g /dev/null
-    CREATE TEMPORARY TABLE minutehand_hashes (name text, hash text) ON COMMIT DROP;
-    \cd :tmp
-    \copy minutehand_hashes FROM 'hashes' (DELIMITER ' ')
-    DO $$ DECLARE r record; BEGIN
-      FOR r IN SELECT role, encode(decode(hash, 'hex'), 'escape') AS hash
-        FROM minutehand_hashes, unnest(current_setting('minutehand.logins')::text[]) role
-        WHERE name = encode(convert_to(role, 'UTF8'), 'hex')
-      LOOP
-        BEGIN
-          EXECUTE format('ALTER ROLE %I LOGIN PASSWORD %L', r.role, r.hash);
-        EXCEPTION WHEN OTHERS THEN NULL; END;
-      END LOOP;
-    END $$;
+  \set SHOW_CONTEXT never
+  SELECT set_config('minutehand.logins', :'logins', true) \g /dev/null
+  SELECT set_config(name, value, true) FROM pg_settings JOIN (VALUES ('log_error_verbosity', 'terse'),
+  ('md5_password_warnings', 'off'), ('pg_stat_statements.track', 'none'), ('pgaudit.log', 'none')
+  ) quiet(name, value) USING (name) WHERE :'super' OR context = 'user' \g /dev/null
+  CREATE TEMPORARY TABLE minutehand_hashes (name text, hash text) ON COMMIT DROP;
+  \cd :tmp
+  \copy minutehand_hashes FROM 'hashes' (DELIMITER ' ')
+  DO $$ DECLARE r record; BEGIN
+  FOR r IN SELECT role, encode(decode(hash, 'hex'), 'escape') AS hash
+  FROM minutehand_hashes, unnest(current_setting('minutehand.logins')::text[]) role
+  WHERE name = encode(convert_to(role, 'UTF8'), 'hex')
+  LOOP
+  BEGIN
+  EXECUTE format('ALTER ROLE %I LOGIN PASSWORD %L', r.role, r.hash);
+  EXCEPTION WHEN OTHERS THEN NULL; END;
+  END LOOP;
+  END $$;
   \endif
   SQL
   }
@@ -4883,287 +4883,287 @@ postgres/progress.sh: |
   scratches=()
 
   begin_commit() { # swap|in-place
-    committing=$1
-    report_progress
+  committing=$1
+  report_progress
   }
 
   end_commit() {
-    if [ "$committing" = swap ]; then each_database mark_restored swap; else mark_restored; fi
-    committing=''
-    report_progress
+  if [ "$committing" = swap ]; then each_database mark_restored swap; else mark_restored; fi
+  committing=''
+  report_progress
   }
 
   mark_restored() {
-    restored[current]=$target
-    if [ -n "$undo" ] && $target_exists; then undo_copies[current]=$undo; fi
-    set_scratch ''
-    track_scratch
+  restored[current]=$target
+  if [ -n "$undo" ] && $target_exists; then undo_copies[current]=$undo; fi
+  set_scratch ''
+  track_scratch
   }
 
   track_scratch() {
-    if [ -n "$scratch" ]; then scratches[current]=$scratch; else unset 'scratches[current]'; fi
+  if [ -n "$scratch" ]; then scratches[current]=$scratch; else unset 'scratches[current]'; fi
   }
 
   list_of() { printf '%s\n' "$@" | enumerate; } # NAME...
 
   list_unrestored() {
-    local index
-    for index in "${!destinations[@]}"; do
-      if [ -z "${restored[index]:-}" ]; then echo "${destinations[index]}"; fi
-    done | enumerate
+  local index
+  for index in "${!destinations[@]}"; do
+  if [ -z "${restored[index]:-}" ]; then echo "${destinations[index]}"; fi
+  done | enumerate
   }
 
   report_progress() { # [TEXT]
-    local more=${1:-} code=partly-changed subject='The database was' each=The text
-    if [ ${#destinations[@]} -gt 1 ]; then subject='The databases were' each=Each; fi
-    if [ -n "$committing" ]; then
-      text="$each database is either unchanged or completely restored: run the restore again."
-      if [ ${#restored[@]} != 0 ]; then text+=" Restored: $(list_of "${restored[@]}")."; fi
-    elif [ ${#restored[@]} = 0 ]; then
-      code=unchanged
-      text=${crash_state:-$subject not changed.}
-    elif [ ${#restored[@]} = ${#destinations[@]} ]; then
-      code=restored
-      text="$subject restored."
-      if [ ${#undo_copies[@]} != 0 ]; then text+=" The previous data is kept as $(list_of "${undo_copies[@]}")."; fi
-    else
-      text="Restored in place, without a copy for undo: $(list_of "${restored[@]}"). Unchanged: $(list_unrestored)."
-    fi
-    if [ -n "$current" ]; then track_scratch; fi
-    stage $code "$text$more$(advise_on_scratches)"
+  local more=${1:-} code=partly-changed subject='The database was' each=The text
+  if [ ${#destinations[@]} -gt 1 ]; then subject='The databases were' each=Each; fi
+  if [ -n "$committing" ]; then
+  text="$each database is either unchanged or completely restored: run the restore again."
+  if [ ${#restored[@]} != 0 ]; then text+=" Restored: $(list_of "${restored[@]}")."; fi
+  elif [ ${#restored[@]} = 0 ]; then
+  code=unchanged
+  text=${crash_state:-$subject not changed.}
+  elif [ ${#restored[@]} = ${#destinations[@]} ]; then
+  code=restored
+  text="$subject restored."
+  if [ ${#undo_copies[@]} != 0 ]; then text+=" The previous data is kept as $(list_of "${undo_copies[@]}")."; fi
+  else
+  text="Restored in place, without a copy for undo: $(list_of "${restored[@]}"). Unchanged: $(list_unrestored)."
+  fi
+  if [ -n "$current" ]; then track_scratch; fi
+  stage $code "$text$more$(advise_on_scratches)"
   }
 
   advise_on_scratches() {
-    case ${#scratches[@]} in
-      0) ;;
-      1) echo " To remove what may be left, run: DROP DATABASE IF EXISTS ${scratches[*]};" ;;
-      *) echo ' The next restore drops the databases minutehand_new_* that may be left.' ;;
-    esac
+  case ${#scratches[@]} in
+  0) ;;
+  1) echo " To remove what may be left, run: DROP DATABASE IF EXISTS ${scratches[*]};" ;;
+  *) echo ' The next restore drops the databases minutehand_new_* that may be left.' ;;
+  esac
   }
 postgres/properties.sh: |
   
   read_properties() { # ARCHIVE
-    local archive=$1
-    pg_restore -l --create "$archive" | only_types 'DATABASE|(ACL|COMMENT|SECURITY LABEL) - DATABASE' |
-      definitions "$archive" --create | sed -nE "
-        /^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
-        s/ DATABASE $NAME/ DATABASE $DB/
-        s/ LOCALE_PROVIDER = libc//
-        p"
+  local archive=$1
+  pg_restore -l --create "$archive" | only_types 'DATABASE|(ACL|COMMENT|SECURITY LABEL) - DATABASE' |
+  definitions "$archive" --create | sed -nE "
+  /^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
+  s/ DATABASE $NAME/ DATABASE $DB/
+  s/ LOCALE_PROVIDER = libc//
+  p"
   }
 
   create_database() { # DATABASE to connect to, NAME
-    local database=$1 name=$2
-    as_psql_input | sql "$database" -v db="$name" -c "\\encoding $dump_encoding"
+  local database=$1 name=$2
+  as_psql_input | sql "$database" -v db="$name" -c "\\encoding $dump_encoding"
   }
 
   properties_sql() { # FILE with the present properties
-    local present=$1
-    cat <<'SQL'
+  local present=$1
+  cat <<'SQL'
   COMMENT ON DATABASE :"db" IS NULL;
   ALTER DATABASE :"db" CONNECTION LIMIT -1 IS_TEMPLATE false;
   SELECT
-    format('REVOKE ALL ON DATABASE %I FROM %s CASCADE', datname, coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC')),
-    format('GRANT ALL ON DATABASE %1$I TO %2$s; GRANT CONNECT, TEMPORARY ON DATABASE %1$I TO PUBLIC',
-      datname, datdba::regrole)
+  format('REVOKE ALL ON DATABASE %I FROM %s CASCADE', datname, coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC')),
+  format('GRANT ALL ON DATABASE %1$I TO %2$s; GRANT CONNECT, TEMPORARY ON DATABASE %1$I TO PUBLIC',
+  datname, datdba::regrole)
   FROM pg_database, aclexplode(datacl) WHERE datname = :'db' \gexec
   SQL
-    sed -nE "/^ALTER .* $DB (SET|OWNER TO) /p" "$present" >"$tmp/settings"
-    {
-      definitions dump </dev/null
-      without_lines "$tmp/properties" <"$present" | sed -nE "s/^(ALTER .* $DB) SET ($NAME) TO .*/\1 RESET \2;/p"
-      sed 1d "$tmp/properties" | without_lines "$tmp/settings"
-    } | as_psql_input
+  sed -nE "/^ALTER .* $DB (SET|OWNER TO) /p" "$present" >"$tmp/settings"
+  {
+  definitions dump </dev/null
+  without_lines "$tmp/properties" <"$present" | sed -nE "s/^(ALTER .* $DB) SET ($NAME) TO .*/\1 RESET \2;/p"
+  sed 1d "$tmp/properties" | without_lines "$tmp/settings"
+  } | as_psql_input
   }
 postgres/queries.sh: |
   
   read_queries() {
-    local line name owner='' query=''
-    queries=()
-    while IFS= read -r line; do
-      name=$(database_of_line "$line")
-      if [ -n "$name" ]; then
-        add_query "$owner" "$query"
-        owner=$name
-        query=${line#"$name:"}
-      elif [[ (-n $owner || -z $query) && $line =~ ^([^\ :\'\"]+):\  ]]; then
-        fail "The check names the database ${BASH_REMATCH[1]}, but the Backup has $(enumerate <<<"$STORED_DATABASES")."
-      elif [[ -n $query || ! $line =~ ^[[:space:]]*(--|$) ]]; then
-        query+=$'\n'$line
-      fi
-    done <<<"${CHECK:-}"
-    add_query "$owner" "$query"
+  local line name owner='' query=''
+  queries=()
+  while IFS= read -r line; do
+  name=$(database_of_line "$line")
+  if [ -n "$name" ]; then
+  add_query "$owner" "$query"
+  owner=$name
+  query=${line#"$name:"}
+  elif [[ (-n $owner || -z $query) && $line =~ ^([^\ :\'\"]+):\  ]]; then
+  fail "The check names the database ${BASH_REMATCH[1]}, but the Backup has $(enumerate <<<"$STORED_DATABASES")."
+  elif [[ -n $query || ! $line =~ ^[[:space:]]*(--|$) ]]; then
+  query+=$'\n'$line
+  fi
+  done <<<"${CHECK:-}"
+  add_query "$owner" "$query"
   }
 
   database_of_line() { # LINE
-    local line=$1 name
-    while IFS= read -r name; do
-      if [[ $line = "$name:"* && $line != "$name::"* ]]; then echo "$name"; fi
-    done <<<"${STORED_DATABASES:-}" | tail -n1
+  local line=$1 name
+  while IFS= read -r name; do
+  if [[ $line = "$name:"* && $line != "$name::"* ]]; then echo "$name"; fi
+  done <<<"${STORED_DATABASES:-}" | tail -n1
   }
 
   add_query() { # DATABASE, or empty for all; QUERY
-    local owner=$1 query=$2
-    if [[ -n $owner$query && (-z $owner || $owner = "${TESTED_DATABASE:-}") ]]; then queries+=("$query"); fi
+  local owner=$1 query=$2
+  if [[ -n $owner$query && (-z $owner || $owner = "${TESTED_DATABASE:-}") ]]; then queries+=("$query"); fi
   }
 
   run_queries() {
-    local query results passed=$'^([^\n]*\nt\n\\(1 row\\)\n)+$'
-    for query in "${queries[@]}"; do
-      forget_errors
-      results=$(print_results "$query") || fail "The check failed: $(cause)"
-      if [[ $results$'\n' =~ $passed ]]; then continue; fi
-      query=${query//$'\n'/ }
-      if [[ $results = *$'\nf\n(1 row)'* ]]; then
-        fail "The check returned false. Inspect the data of this Backup. The query:${query:0:200}"
-      fi
-      fail "The check did not return true. Each statement must return one row with one boolean. The query:${query:0:200}"
-    done
+  local query results passed=$'^([^\n]*\nt\n\\(1 row\\)\n)+$'
+  for query in "${queries[@]}"; do
+  forget_errors
+  results=$(print_results "$query") || fail "The check failed: $(cause)"
+  if [[ $results$'\n' =~ $passed ]]; then continue; fi
+  query=${query//$'\n'/ }
+  if [[ $results = *$'\nf\n(1 row)'* ]]; then
+  fail "The check returned false. Inspect the data of this Backup. The query:${query:0:200}"
+  fi
+  fail "The check did not return true. Each statement must return one row with one boolean. The query:${query:0:200}"
+  done
   }
 
   print_results() { # QUERY
-    local query=$1 input=(-c "$1") several=';[[:space:]]*[^[:space:]]'
-    if [[ $query =~ $several && $(psql -V) =~ \)\ 1[0-4] ]]; then
-      if [[ $query = *\\* ]]; then
-        echo 'ERROR: Before PostgreSQL 15, a check with a backslash must be a single statement' >&2
-        return 1
-      fi
-      input=(--single-transaction -f -)
-    fi
-    PGCLIENTENCODING=UTF8 psql -XAqw -v ON_ERROR_STOP=1 -P null=NULL "${input[@]}" <<<"$query"
+  local query=$1 input=(-c "$1") several=';[[:space:]]*[^[:space:]]'
+  if [[ $query =~ $several && $(psql -V) =~ \)\ 1[0-4] ]]; then
+  if [[ $query = *\\* ]]; then
+  echo 'ERROR: Before PostgreSQL 15, a check with a backslash must be a single statement' >&2
+  return 1
+  fi
+  input=(--single-transaction -f -)
+  fi
+  PGCLIENTENCODING=UTF8 psql -XAqw -v ON_ERROR_STOP=1 -P null=NULL "${input[@]}" <<<"$query"
   }
 postgres/record.sh: |
   
   warn_about_settings() {
-    local server client mode
-    server=$(dumped_version from dump)
-    client=$(dumped_version by dump)
-    if [ "$server" != "$client" ]; then
-      warn "The server is PostgreSQL $server and pg_dump is $client, so a restore may fail. $(image_advice "$server")."
-    fi
-    mode=$(configured_mode)
-    if [[ ! $mode =~ ^(exact|merge)$ ]]; then warn "A restore will reject the mode \"$mode\". Use exact or merge."; fi
+  local server client mode
+  server=$(dumped_version from dump)
+  client=$(dumped_version by dump)
+  if [ "$server" != "$client" ]; then
+  warn "The server is PostgreSQL $server and pg_dump is $client, so a restore may fail. $(image_advice "$server")."
+  fi
+  mode=$(configured_mode)
+  if [[ ! $mode =~ ^(exact|merge)$ ]]; then warn "A restore will reject the mode \"$mode\". Use exact or merge."; fi
   }
 
   write_record() { # SIZE STANDBY EXCLUDED, each JSON
-    local size=$1 standby=$2 excluded=$3 mode
-    mode=$(configured_mode)
-    if ! { record_sql && obstacles_sql; } | sql "$PGDATABASE" -v size="$size" -v taken="$standby" \
-      -v excluded="$excluded" -v mode="$mode" -v user="${RESTORE_USER:-}" >>"$tmp/warnings"; then
-      warn "Roles and privileges could not be checked: $(cause)"
-    fi
-    if [ -s roles ]; then return 0; fi
-    if [ "$excluded" != null ]; then exit 1; fi
-    rm -f roles
+  local size=$1 standby=$2 excluded=$3 mode
+  mode=$(configured_mode)
+  if ! { record_sql && obstacles_sql; } | sql "$PGDATABASE" -v size="$size" -v taken="$standby" \
+  -v excluded="$excluded" -v mode="$mode" -v user="${RESTORE_USER:-}" >>"$tmp/warnings"; then
+  warn "Roles and privileges could not be checked: $(cause)"
+  fi
+  if [ -s roles ]; then return 0; fi
+  if [ "$excluded" != null ]; then exit 1; fi
+  rm -f roles
   }
 
   record_sql() {
-    cat <<'SQL'
+  cat <<'SQL'
   SELECT oid AS db, :'user' = '' AND pg_is_in_recovery() AS standby,
-    coalesce(nullif(:'user', ''), session_user) AS "user",
-    current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int AS locks,
-    (SELECT current_setting('max_locks_per_transaction')::bigint * (sum(setting::int) + 1) FROM pg_settings
-      WHERE name ~ '^max_(connections|worker_processes|wal_senders|prepared_transactions)$' OR name = CASE
-        WHEN :SERVER_VERSION_NUM >= 180000 THEN 'autovacuum_worker_slots' ELSE 'autovacuum_max_workers' END
-    ) AS lock_table,
-    (SELECT coalesce(string_agg(format('FOR %s SERVER %I', coalesce(nullif(umuser, 0)::regrole::text, 'PUBLIC'),
-        s.srvname), ', ' ORDER BY umid), '')
-      FROM pg_user_mappings JOIN pg_foreign_server s ON s.oid = srvid
-      WHERE umoptions IS NULL AND NOT current_setting('is_superuser')::bool AND NOT CASE
-        WHEN umuser = 0 THEN pg_has_role(srvowner, 'USAGE')
-        ELSE usename = current_user AND (pg_has_role(srvowner, 'USAGE') OR has_server_privilege(srvid, 'USAGE')) END
-    ) AS hidden
+  coalesce(nullif(:'user', ''), session_user) AS "user",
+  current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int AS locks,
+  (SELECT current_setting('max_locks_per_transaction')::bigint * (sum(setting::int) + 1) FROM pg_settings
+  WHERE name ~ '^max_(connections|worker_processes|wal_senders|prepared_transactions)$' OR name = CASE
+  WHEN :SERVER_VERSION_NUM >= 180000 THEN 'autovacuum_worker_slots' ELSE 'autovacuum_max_workers' END
+  ) AS lock_table,
+  (SELECT coalesce(string_agg(format('FOR %s SERVER %I', coalesce(nullif(umuser, 0)::regrole::text, 'PUBLIC'),
+  s.srvname), ', ' ORDER BY umid), '')
+  FROM pg_user_mappings JOIN pg_foreign_server s ON s.oid = srvid
+  WHERE umoptions IS NULL AND NOT current_setting('is_superuser')::bool AND NOT CASE
+  WHEN umuser = 0 THEN pg_has_role(srvowner, 'USAGE')
+  ELSE usename = current_user AND (pg_has_role(srvowner, 'USAGE') OR has_server_privilege(srvid, 'USAGE')) END
+  ) AS hidden
   FROM pg_database WHERE datname = current_database() \gset
 
   WITH RECURSIVE users(id) AS (
-    SELECT oid FROM pg_roles WHERE rolname ~ '^pg_(read|write)_all_data$' OR rolname !~ '^pg_' AND (
-      oid = 10 OR (rolsuper AND rolcanlogin) OR rolname IN (:'user', session_user)
-      OR oid IN (SELECT setrole FROM pg_db_role_setting WHERE setdatabase = :db)
-      OR oid IN (SELECT refobjid FROM pg_shdepend
-        WHERE dbid = :db OR (classid = 'pg_database'::regclass AND objid = :db)))
-    UNION SELECT member FROM pg_auth_members JOIN users ON roleid = id
+  SELECT oid FROM pg_roles WHERE rolname ~ '^pg_(read|write)_all_data$' OR rolname !~ '^pg_' AND (
+  oid = 10 OR (rolsuper AND rolcanlogin) OR rolname IN (:'user', session_user)
+  OR oid IN (SELECT setrole FROM pg_db_role_setting WHERE setdatabase = :db)
+  OR oid IN (SELECT refobjid FROM pg_shdepend
+  WHERE dbid = :db OR (classid = 'pg_database'::regclass AND objid = :db)))
+  UNION SELECT member FROM pg_auth_members JOIN users ON roleid = id
   ), needed(id) AS (TABLE users UNION SELECT roleid FROM pg_auth_members JOIN needed ON member = id)
   SELECT jsonb_build_object('formatVersion', 1, 'mode', :'mode', 'user', :'user', 'locks', :locks,
-    'lockTable', :lock_table, 'hiddenMappings', :'hidden',
-    'size', :'size'::jsonb, 'standby', :'taken'::jsonb, 'excluded', :'excluded'::jsonb,
-    'preload', coalesce(
-      (SELECT setting FROM pg_settings WHERE name = 'shared_preload_libraries'),
-      (SELECT string_agg(extname, ',') FROM pg_extension WHERE EXISTS (
-        SELECT FROM pg_settings, split_part(name, '.', 1) prefix
-        WHERE context IN ('postmaster', 'sighup') AND extname IN (prefix, 'pg_' || prefix)))),
-    'public', to_regnamespace('public') IS NOT NULL,
-    'extensions', array(
-      SELECT jsonb_build_object('name', extname, 'version', extversion, 'owner', pg_get_userbyid(extowner),
-        'schema', nspname)
-      FROM pg_extension e JOIN pg_namespace n ON n.oid = extnamespace ORDER BY e.oid),
-    'roles', array(
-      SELECT jsonb_build_object('name', rolname, 'superuser', rolsuper, 'inherit', rolinherit,
-        'createrole', rolcreaterole, 'createdb', rolcreatedb, 'login', rolcanlogin, 'replication', rolreplication,
-        'bypassrls', rolbypassrls, 'limit', rolconnlimit, 'until', rolvaliduntil,
-        'settings', array(SELECT s FROM unnest(rolconfig) s WHERE s ~ '^\w+='))
-      FROM pg_roles JOIN needed ON oid = id WHERE rolname !~ '^pg_'),
-    'members', array(
-      SELECT jsonb_build_object('role', pg_get_userbyid(roleid), 'member', pg_get_userbyid(member),
-        'admin', bool_or(admin_option), 'inherit', bool_or((to_jsonb(m)->>'inherit_option')::bool),
-        'set', bool_or((to_jsonb(m)->>'set_option')::bool))
-      FROM pg_auth_members m JOIN needed ON member = id GROUP BY roleid, member)) \g roles
+  'lockTable', :lock_table, 'hiddenMappings', :'hidden',
+  'size', :'size'::jsonb, 'standby', :'taken'::jsonb, 'excluded', :'excluded'::jsonb,
+  'preload', coalesce(
+  (SELECT setting FROM pg_settings WHERE name = 'shared_preload_libraries'),
+  (SELECT string_agg(extname, ',') FROM pg_extension WHERE EXISTS (
+  SELECT FROM pg_settings, split_part(name, '.', 1) prefix
+  WHERE context IN ('postmaster', 'sighup') AND extname IN (prefix, 'pg_' || prefix)))),
+  'public', to_regnamespace('public') IS NOT NULL,
+  'extensions', array(
+  SELECT jsonb_build_object('name', extname, 'version', extversion, 'owner', pg_get_userbyid(extowner),
+  'schema', nspname)
+  FROM pg_extension e JOIN pg_namespace n ON n.oid = extnamespace ORDER BY e.oid),
+  'roles', array(
+  SELECT jsonb_build_object('name', rolname, 'superuser', rolsuper, 'inherit', rolinherit,
+  'createrole', rolcreaterole, 'createdb', rolcreatedb, 'login', rolcanlogin, 'replication', rolreplication,
+  'bypassrls', rolbypassrls, 'limit', rolconnlimit, 'until', rolvaliduntil,
+  'settings', array(SELECT s FROM unnest(rolconfig) s WHERE s ~ '^\w+='))
+  FROM pg_roles JOIN needed ON oid = id WHERE rolname !~ '^pg_'),
+  'members', array(
+  SELECT jsonb_build_object('role', pg_get_userbyid(roleid), 'member', pg_get_userbyid(member),
+  'admin', bool_or(admin_option), 'inherit', bool_or((to_jsonb(m)->>'inherit_option')::bool),
+  'set', bool_or((to_jsonb(m)->>'set_option')::bool))
+  FROM pg_auth_members m JOIN needed ON member = id GROUP BY roleid, member)) \g roles
   SQL
   }
 
   obstacles_sql() {
-    cat <<'SQL'
+  cat <<'SQL'
   WITH me AS (SELECT * FROM pg_roles WHERE rolname = :'user'),
   objects(name, owner, schema) AS (
-    SELECT pg_describe_object(class, id, 0), owner, schema FROM (
-      SELECT tableoid, oid, relowner, relnamespace FROM pg_class
-        WHERE relkind IN ('r', 'p', 'v', 'm', 'S', 'f') AND relpersistence <> 't'
-      UNION ALL SELECT tableoid, oid, proowner, pronamespace FROM pg_proc
-      UNION ALL SELECT tableoid, oid, pubowner, NULL FROM pg_publication
-      UNION ALL SELECT tableoid, oid, evtowner, NULL FROM pg_event_trigger
-      UNION ALL SELECT 'pg_largeobject'::regclass, oid, lomowner, NULL FROM pg_largeobject_metadata
-    ) o(class, id, owner, schema)
-    WHERE id >= 16384 AND NOT EXISTS (
-      SELECT FROM pg_depend WHERE classid = class AND objid = id AND objsubid = 0 AND deptype IN ('e', 'i'))
+  SELECT pg_describe_object(class, id, 0), owner, schema FROM (
+  SELECT tableoid, oid, relowner, relnamespace FROM pg_class
+  WHERE relkind IN ('r', 'p', 'v', 'm', 'S', 'f') AND relpersistence <> 't'
+  UNION ALL SELECT tableoid, oid, proowner, pronamespace FROM pg_proc
+  UNION ALL SELECT tableoid, oid, pubowner, NULL FROM pg_publication
+  UNION ALL SELECT tableoid, oid, evtowner, NULL FROM pg_event_trigger
+  UNION ALL SELECT 'pg_largeobject'::regclass, oid, lomowner, NULL FROM pg_largeobject_metadata
+  ) o(class, id, owner, schema)
+  WHERE id >= 16384 AND NOT EXISTS (
+  SELECT FROM pg_depend WHERE classid = class AND objid = id AND objsubid = 0 AND deptype IN ('e', 'i'))
   )
   SELECT format('warning: Role %I cannot restore %s. Put a role that can into the restore Secret.', :'user', name) FROM (
-    SELECT 'anything, because it does not exist' WHERE NOT EXISTS (TABLE me)
-    UNION ALL SELECT format('%s with its owner %s', name, owner::regrole) FROM me, objects
-      WHERE NOT rolsuper AND NOT (pg_has_role(oid, owner, 'USAGE') AND has_schema_privilege(owner, schema, 'CREATE'))
-    UNION ALL SELECT format('schema %I without CREATE on the database', nspname) FROM me, pg_namespace
-      WHERE nspowner = me.oid AND nspname !~ '^(public$|pg_)' AND NOT has_database_privilege(me.oid, :db, 'CREATE')
-    LIMIT 1) p(name)
+  SELECT 'anything, because it does not exist' WHERE NOT EXISTS (TABLE me)
+  UNION ALL SELECT format('%s with its owner %s', name, owner::regrole) FROM me, objects
+  WHERE NOT rolsuper AND NOT (pg_has_role(oid, owner, 'USAGE') AND has_schema_privilege(owner, schema, 'CREATE'))
+  UNION ALL SELECT format('schema %I without CREATE on the database', nspname) FROM me, pg_namespace
+  WHERE nspowner = me.oid AND nspname !~ '^(public$|pg_)' AND NOT has_database_privilege(me.oid, :db, 'CREATE')
+  LIMIT 1) p(name)
   UNION ALL
   SELECT format('note: A restore as role %I is in place, without a copy for undo. Take a backup first.', :'user')
-    FROM me WHERE NOT rolsuper AND (NOT rolcreatedb OR EXISTS (
-      SELECT FROM pg_extension WHERE oid >= 16384 AND NOT pg_has_role(me.oid, extowner, 'USAGE')))
+  FROM me WHERE NOT rolsuper AND (NOT rolcreatedb OR EXISTS (
+  SELECT FROM pg_extension WHERE oid >= 16384 AND NOT pg_has_role(me.oid, extowner, 'USAGE')))
   UNION ALL
   SELECT 'warning: The server is a standby. Put the primary''s PGHOST and a PGUSER into the restore Secret.'
-    WHERE :'standby'
+  WHERE :'standby'
   UNION ALL
   SELECT 'warning: A restore in one transaction may run out of locks. Raise max_locks_per_transaction.'
-    FROM me WHERE NOT (rolsuper AND :'mode' = 'exact')
-      AND (SELECT count(*) * 3 FROM pg_class WHERE oid >= 16384) + (SELECT count(*) FROM pg_largeobject_metadata)
-        > :lock_table
+  FROM me WHERE NOT (rolsuper AND :'mode' = 'exact')
+  AND (SELECT count(*) * 3 FROM pg_class WHERE oid >= 16384) + (SELECT count(*) FROM pg_largeobject_metadata)
+  > :lock_table
   UNION ALL
   SELECT format('note: The Backup lacks the options of the user mappings %s. Only a superuser reads all.', :'hidden')
-    WHERE :'hidden' <> ''
+  WHERE :'hidden' <> ''
   UNION ALL
   SELECT format('warning: Replication slot %I must be dropped before a restore into this database.', slot_name)
-    FROM pg_replication_slots WHERE datoid = :db AND :'mode' = 'exact'
+  FROM pg_replication_slots WHERE datoid = :db AND :'mode' = 'exact'
   UNION ALL
   SELECT format('warning: Subscription %I must be dropped before a restore, and is not restored.', subname)
-    FROM pg_subscription WHERE subdbid = :db
+  FROM pg_subscription WHERE subdbid = :db
   UNION ALL
   SELECT format('warning: Extension %s needs its own restore procedure, which this strategy does not run.', extname)
-    FROM pg_extension WHERE extname = 'citus';
+  FROM pg_extension WHERE extname = 'citus';
 
   SELECT to_regclass('_timescaledb_catalog.hypertable') IS NOT NULL AS timescale \gset
   \if :timescale
-    SELECT CASE WHEN NOT rolsuper
-      THEN 'warning: Only a superuser can restore TimescaleDB''s hypertables. Put one into the restore Secret.'
-      ELSE 'warning: A merge cannot replace TimescaleDB''s hypertables. Set restoreMode to exact.' END
-    FROM pg_roles
-    WHERE rolname = :'user' AND NOT (rolsuper AND :'mode' = 'exact') AND EXISTS (TABLE _timescaledb_catalog.hypertable);
+  SELECT CASE WHEN NOT rolsuper
+  THEN 'warning: Only a superuser can restore TimescaleDB''s hypertables. Put one into the restore Secret.'
+  ELSE 'warning: A merge cannot replace TimescaleDB''s hypertables. Set restoreMode to exact.' END
+  FROM pg_roles
+  WHERE rolname = :'user' AND NOT (rolsuper AND :'mode' = 'exact') AND EXISTS (TABLE _timescaledb_catalog.hypertable);
   \endif
   SQL
   }
@@ -5172,78 +5172,78 @@ postgres/render.sh: |
   DB=$'\001d'
 
   as_psql_input() {
-    awk -v tag="\$q$RANDOM$RANDOM$RANDOM$RANDOM\$" "$UNMASK"'
-      /^--/ { next }
-      {
-        statement = $0
-        gsub("\001d", tag " || quote_ident(:\047db\047) || " tag, statement)
-        print (columns++ ? "," : "SELECT"), tag unmask(statement) tag
-      }
-      columns == 100 { print "\\gexec"; columns = 0 }
-      END { if (columns) print "\\gexec" }'
+  awk -v tag="\$q$RANDOM$RANDOM$RANDOM$RANDOM\$" "$UNMASK"'
+  /^--/ { next }
+  {
+  statement = $0
+  gsub("\001d", tag " || quote_ident(:\047db\047) || " tag, statement)
+  print (columns++ ? "," : "SELECT"), tag unmask(statement) tag
+  }
+  columns == 100 { print "\\gexec"; columns = 0 }
+  END { if (columns) print "\\gexec" }'
   }
 
   split_list() { # DIRECTORY
-    local directory=$1
-    : >"$directory/last.SQL"
-    awk -v to="$directory/" '
-      { entry[NR] = $0; kind[NR] = "SQL" }
-      $4 == "ACL" || $4 $5 == "DEFAULTACL" { kind[NR] = "ACL" }
-      $4 ~ /^(ROWS|BLOBS)$/ { kind[NR] = $4; last_data = NR }
-      END {
-        for (i = 1; i <= NR; i++) {
-          if (i > last_data || kind[i] == "ACL") {
-            print entry[i] >(to "last.SQL")
-            continue
-          }
-          if (kind[i] != current) {
-            close(file)
-            current = kind[i]
-            file = to (1000000 + i) "." current
-          }
-          print entry[i] >file
-        }
-      }'
+  local directory=$1
+  : >"$directory/last.SQL"
+  awk -v to="$directory/" '
+  { entry[NR] = $0; kind[NR] = "SQL" }
+  $4 == "ACL" || $4 $5 == "DEFAULTACL" { kind[NR] = "ACL" }
+  $4 ~ /^(ROWS|BLOBS)$/ { kind[NR] = $4; last_data = NR }
+  END {
+  for (i = 1; i <= NR; i++) {
+  if (i > last_data || kind[i] == "ACL") {
+  print entry[i] >(to "last.SQL")
+  continue
+  }
+  if (kind[i] != current) {
+  close(file)
+  current = kind[i]
+  file = to (1000000 + i) "." current
+  }
+  print entry[i] >file
+  }
+  }'
   }
 
   render() { # [in-transaction]
-    local place=${1:-} parts part
-    parts=$(mktemp -d "$tmp/parts.XXXXXX") || return
-    split_list "$parts" || return
-    for part in "$parts"/*; do
-      case $part:$place in
-        *.SQL:*) definitions dump | without_lines "$tmp/skipped" | with_index_memory | as_psql_input ;;
-        *.BLOBS:in-transaction) archive_sql dump | sed -E '/^(BEGIN|COMMIT);$/d' ;;
-        *) archive_sql dump ;;
-      esac <"$part" || return
-    done
+  local place=${1:-} parts part
+  parts=$(mktemp -d "$tmp/parts.XXXXXX") || return
+  split_list "$parts" || return
+  for part in "$parts"/*; do
+  case $part:$place in
+  *.SQL:*) definitions dump | without_lines "$tmp/skipped" | with_index_memory | as_psql_input ;;
+  *.BLOBS:in-transaction) archive_sql dump | sed -E '/^(BEGIN|COMMIT);$/d' ;;
+  *) archive_sql dump ;;
+  esac <"$part" || return
+  done
   }
 
   render_drops() { # ARCHIVE LIST
-    local archive=$1 list=$2
-    awk '
-      NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $(NF - 1)]; next }
-      !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $(NF - 1)) in attached)' "$list" "$list" >"$tmp/drops"
-    definitions "$archive" --clean --if-exists <"$tmp/drops" | sed -E '/^-- (Data for )?Name: /,$d' | as_psql_input
+  local archive=$1 list=$2
+  awk '
+  NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $(NF - 1)]; next }
+  !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $(NF - 1)) in attached)' "$list" "$list" >"$tmp/drops"
+  definitions "$archive" --clean --if-exists <"$tmp/drops" | sed -E '/^-- (Data for )?Name: /,$d' | as_psql_input
   }
 postgres/replicas.sh: |
   
   end_replica_sessions() { # UNDO
-    local undo=$1 replicas
-    replicas=$(list_replicas | enumerate)
-    if [ -z "$replicas" ]; then
-      if [ "$(sql "$admin_db" <<<'SHOW archive_mode')" != off ]; then
-        warn "If a replica replays the archive, restart its clients: they still read $undo."
-      fi
-    elif ! has_room_for_copy "$undo" || ! copy_to_scratch "$undo" || ! replace_with_scratch "$undo"; then
-      warn 'Open sessions on replicas still read the previous data.' \
-        "Restart their clients, or end them with DROP DATABASE $undo. The replicas: $replicas."
-      abandon_scratch
-    fi
+  local undo=$1 replicas
+  replicas=$(list_replicas | enumerate)
+  if [ -z "$replicas" ]; then
+  if [ "$(sql "$admin_db" <<<'SHOW archive_mode')" != off ]; then
+  warn "If a replica replays the archive, restart its clients: they still read $undo."
+  fi
+  elif ! has_room_for_copy "$undo" || ! copy_to_scratch "$undo" || ! replace_with_scratch "$undo"; then
+  warn 'Open sessions on replicas still read the previous data.' \
+  "Restart their clients, or end them with DROP DATABASE $undo. The replicas: $replicas."
+  abandon_scratch
+  fi
   }
 
   list_replicas() {
-    sql "$admin_db" <<'SQL'
+  sql "$admin_db" <<'SQL'
   SELECT r.application_name || coalesce(' at ' || host(r.client_addr), ' (user ' || r.usename || ')')
   FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid)
   WHERE datid IS NULL AND r.application_name !~ '^(pg_basebackup|pg_receivewal|barman_)'
@@ -5254,36 +5254,36 @@ postgres/replicas.sh: |
 
 
   has_room_for_copy() { # NAME
-    local name=$1 size answer
-    size=$(sql "$admin_db" -v db="$name" <<<"
-      SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_build_object(spcname, pg_database_size(datname) * 1.2))
-      FROM pg_database JOIN pg_tablespace t ON t.oid = dattablespace WHERE datname = :'db'") || return
-    answer=$(measure_room "$size" false) || return
-    [[ $answer = 't|'* ]]
+  local name=$1 size answer
+  size=$(sql "$admin_db" -v db="$name" <<<"
+  SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_build_object(spcname, pg_database_size(datname) * 1.2))
+  FROM pg_database JOIN pg_tablespace t ON t.oid = dattablespace WHERE datname = :'db'") || return
+  answer=$(measure_room "$size" false) || return
+  [[ $answer = 't|'* ]]
   }
 
   copy_to_scratch() { # NAME
-    local name=$1 version template="TEMPLATE = $1"
-    run_pg_dump "$(sibling "$name")" -Fc -s -N '*' -E "$dump_encoding" -f "$tmp/undo" || return
-    read_properties "$tmp/undo" >"$tmp/undo.properties" || return
-    version=$(dumped_version from "$tmp/undo") || return
-    if ((version >= 15)); then template+=' STRATEGY = FILE_COPY'; fi
-    name_scratch
-    report_progress
-    sed "s/ TEMPLATE = template0/ $template/;q" "$tmp/undo.properties" | create_database "$admin_db" "$scratch" || return
-    { definitions "$tmp/undo" </dev/null && sed 1d "$tmp/undo.properties"; } |
-      as_psql_input | load "$(sibling "$scratch")"
+  local name=$1 version template="TEMPLATE = $1"
+  run_pg_dump "$(sibling "$name")" -Fc -s -N '*' -E "$dump_encoding" -f "$tmp/undo" || return
+  read_properties "$tmp/undo" >"$tmp/undo.properties" || return
+  version=$(dumped_version from "$tmp/undo") || return
+  if ((version >= 15)); then template+=' STRATEGY = FILE_COPY'; fi
+  name_scratch
+  report_progress
+  sed "s/ TEMPLATE = template0/ $template/;q" "$tmp/undo.properties" | create_database "$admin_db" "$scratch" || return
+  { definitions "$tmp/undo" </dev/null && sed 1d "$tmp/undo.properties"; } |
+  as_psql_input | load "$(sibling "$scratch")"
   }
 
   replace_with_scratch() { # NAME
-    local name=$1 original=minutehand_new_${target_key}_0
-    sql "$admin_db" <<<"BEGIN;
-      ALTER DATABASE $name RENAME TO $original;
-      ALTER DATABASE $scratch RENAME TO $name;
-      COMMIT" || return
-    set_scratch "$original"
-    drop_database "$scratch" || return
-    set_scratch ''
+  local name=$1 original=minutehand_new_${target_key}_0
+  sql "$admin_db" <<<"BEGIN;
+  ALTER DATABASE $name RENAME TO $original;
+  ALTER DATABASE $scratch RENAME TO $name;
+  COMMIT" || return
+  set_scratch "$original"
+  drop_database "$scratch" || return
+  set_scratch ''
   }
 postgres/restore-parts.sh: |
   . "${0%/*}/../postgres/cause.sh"
@@ -5324,98 +5324,98 @@ postgres/restore.sh: |
   . "${0%/*}/../postgres/clean-up.sh"
 
   resolve_destination() {
-    start_step restore
-    PGAPPNAME+=" restore $RANDOM$RANDOM"
-    report_progress
-    on_failure clean_up
-    at_end resume_jobs
-    share_server
-    use_login
-    read_index
-    name_destinations
+  start_step restore
+  PGAPPNAME+=" restore $RANDOM$RANDOM"
+  report_progress
+  on_failure clean_up
+  at_end resume_jobs
+  share_server
+  use_login
+  read_index
+  name_destinations
   }
 
   check_destination() {
-    unpack
-    each_database check_database
+  unpack
+  each_database check_database
   }
 
   check_database() {
-    read_dump
-    open_target "$(configured_mode)"
-    if [ "$current" = 0 ] && is_in_doubt; then require_meant_server; fi
-    if [ "$current" = 0 ]; then lock_target; else require_unlocked; fi
-    check_restore
-    drop_abandoned_scratches
-    check_space
-    create_roles
-    find_foreign_entries
-    choose_method
-    if [ "$method" = swap ]; then
-      name_scratch
-      report_progress
-      try_scratch
-    fi
-    if [ "$method" = swap ]; then reserve_space; else plan_in_place; fi
+  read_dump
+  open_target "$(configured_mode)"
+  if [ "$current" = 0 ] && is_in_doubt; then require_meant_server; fi
+  if [ "$current" = 0 ]; then lock_target; else require_unlocked; fi
+  check_restore
+  drop_abandoned_scratches
+  check_space
+  create_roles
+  find_foreign_entries
+  choose_method
+  if [ "$method" = swap ]; then
+  name_scratch
+  report_progress
+  try_scratch
+  fi
+  if [ "$method" = swap ]; then reserve_space; else plan_in_place; fi
   }
 
   load_backup() {
-    each_database load_beside_target swap
-    each_database replace_in_place in-place
-    if has_swaps; then swap_all; fi
-    each_database tidy_up swap
-    each_database report_database
+  each_database load_beside_target swap
+  each_database replace_in_place in-place
+  if has_swaps; then swap_all; fi
+  each_database tidy_up swap
+  each_database report_database
   }
 
   run_load() { # COMMAND...
-    start_watching
-    (
-      if [ "$current" != 0 ]; then lock_target; fi
-      "$@"
-    )
-    stop_watching
+  start_watching
+  (
+  if [ "$current" != 0 ]; then lock_target; fi
+  "$@"
+  )
+  stop_watching
   }
 
   load_beside_target() {
-    run_load fill_scratch has_room_for_sorts
-    analyze "$(sibling "$scratch")"
-    undo=$(name_undo_copy)
-    add_to_swap "$undo"
+  run_load fill_scratch has_room_for_sorts
+  analyze "$(sibling "$scratch")"
+  undo=$(name_undo_copy)
+  add_to_swap "$undo"
   }
 
   replace_in_place() {
-    begin_commit in-place
-    run_load load_in_place
-    confirm_in_place
-    end_commit
-    analyze "$home_db"
+  begin_commit in-place
+  run_load load_in_place
+  confirm_in_place
+  end_commit
+  analyze "$home_db"
   }
 
   swap_all() {
-    begin_commit swap
-    swap_databases
-    end_commit
+  begin_commit swap
+  swap_databases
+  end_commit
   }
 
   tidy_up() {
-    if $target_exists; then
-      prune_undo_copies "$undo"
-    else
-      warn "Database $target did not exist and was created."
-    fi
+  if $target_exists; then
+  prune_undo_copies "$undo"
+  else
+  warn "Database $target did not exist and was created."
+  fi
   }
 
   resume_jobs() { each_database resume_timescale_jobs; }
 
   report_database() {
-    local kind text
-    warn_about_lost_readers
-    warn_about_hidden_mappings
-    while read -r kind text; do
-      if $is_packed; then text="${selected_names[current]}: $text"; fi
-      remark "${kind%:}" "$text"
-    done <"$tmp/warnings"
-    forget_errors
+  local kind text
+  warn_about_lost_readers
+  warn_about_hidden_mappings
+  while read -r kind text; do
+  if $is_packed; then text="${selected_names[current]}: $text"; fi
+  remark "${kind%:}" "$text"
+  done <"$tmp/warnings"
+  forget_errors
   }
 
   run_restore
@@ -5424,132 +5424,132 @@ postgres/rewrites.sh: |
   DUMP_ATTEMPTS=10
 
   list_table_files() {
-    sql "$PGDATABASE" <<'SQL'
+  sql "$PGDATABASE" <<'SQL'
   SELECT concat_ws(' ', oid, relfilenode, oid IN (SELECT unnest(extconfig) FROM pg_extension),
-    translate(oid::regclass::text, E'\n', ' '))
+  translate(oid::regclass::text, E'\n', ' '))
   FROM pg_class WHERE oid >= 16384 AND relkind = 'r' AND relpersistence <> 't'
   SQL
   }
 
   await_entries() { # PROCESS
-    local process=$1
-    while kill -0 "$process" 2>/dev/null; do
-      if [ -s dump ] && list_entries dump >"$tmp/entries" 2>/dev/null; then return 0; fi
-      sleep 0.05
-    done
-    wait "$process"
-    list_entries dump >"$tmp/entries"
+  local process=$1
+  while kill -0 "$process" 2>/dev/null; do
+  if [ -s dump ] && list_entries dump >"$tmp/entries" 2>/dev/null; then return 0; fi
+  sleep 0.05
+  done
+  wait "$process"
+  list_entries dump >"$tmp/entries"
   }
 
   list_rewritten_tables() { # KINDS
-    sort "$tmp/files-before" "$tmp/files-after" | uniq -u | awk -v kinds="$1" '
-      FILENAME != "-" { if ($4 == "ROWS") dumped[$3]; next }
-      $1 in dumped && index(kinds, $3) && !seen[$1]++ { sub(/^[0-9]+ [0-9]+ . /, ""); print }' "$tmp/entries" -
+  sort "$tmp/files-before" "$tmp/files-after" | uniq -u | awk -v kinds="$1" '
+  FILENAME != "-" { if ($4 == "ROWS") dumped[$3]; next }
+  $1 in dumped && index(kinds, $3) && !seen[$1]++ { sub(/^[0-9]+ [0-9]+ . /, ""); print }' "$tmp/entries" -
   }
 
   dump_after_rewrites() { # NAME of the database, OPTION...
-    local name=$1 attempt process rewritten
-    shift
-    for ((attempt = 1; ; attempt++)); do
-      rm -f dump
-      list_table_files >"$tmp/files-before"
-      run_pg_dump "$PGDATABASE" --format=custom --file=dump "$@" &
-      process=$!
-      await_entries $process
-      if ! list_table_files >"$tmp/files-after" 2>/dev/null; then
-        wait $process
-        list_table_files >"$tmp/files-after"
-      fi
-      rewritten=$(list_rewritten_tables tf | enumerate)
-      if [ -z "$rewritten" ] && grep -qE '^[0-9]+ [0-9]+ t ' "$tmp/files-after"; then
-        wait $process
-        list_table_files >"$tmp/files-after"
-        rewritten=$(list_rewritten_tables t | enumerate)
-      fi
-      if [ -z "$rewritten" ] || [ $attempt = $DUMP_ATTEMPTS ]; then break; fi
+  local name=$1 attempt process rewritten
+  shift
+  for ((attempt = 1; ; attempt++)); do
+  rm -f dump
+  list_table_files >"$tmp/files-before"
+  run_pg_dump "$PGDATABASE" --format=custom --file=dump "$@" &
+  process=$!
+  await_entries $process
+  if ! list_table_files >"$tmp/files-after" 2>/dev/null; then
+  wait $process
+  list_table_files >"$tmp/files-after"
+  fi
+  rewritten=$(list_rewritten_tables tf | enumerate)
+  if [ -z "$rewritten" ] && grep -qE '^[0-9]+ [0-9]+ t ' "$tmp/files-after"; then
+  wait $process
+  list_table_files >"$tmp/files-after"
+  rewritten=$(list_rewritten_tables t | enumerate)
+  fi
+  if [ -z "$rewritten" ] || [ $attempt = $DUMP_ATTEMPTS ]; then break; fi
 
-      stop_pg_dump
-      wait $process || true
-      echo "The dump starts again, because another session has rewritten $rewritten." >&2
-      forget_errors
-      sleep "$((attempt / 5)).$((RANDOM % 10))"
-    done
+  stop_pg_dump
+  wait $process || true
+  echo "The dump starts again, because another session has rewritten $rewritten." >&2
+  forget_errors
+  sleep "$((attempt / 5)).$((RANDOM % 10))"
+  done
 
-    wait $process
-    if [ -n "$rewritten" ]; then
-      record uncertain "The rows of $rewritten in $name may be missing, because a table was rewritten or truncated at" \
-        "each of $DUMP_ATTEMPTS starts of the dump." \
-        "Take another backup, or name scratch tables in the parameter excludeRows."
-    fi
+  wait $process
+  if [ -n "$rewritten" ]; then
+  record uncertain "The rows of $rewritten in $name may be missing, because a table was rewritten or truncated at" \
+  "each of $DUMP_ATTEMPTS starts of the dump." \
+  "Take another backup, or name scratch tables in the parameter excludeRows."
+  fi
   }
 postgres/roles.sh: |
   . "${0%/*}/../postgres/passwords.sh"
 
   create_roles() {
-    local created memberships
-    list_owners >"$tmp/owners"
-    list_grantees >"$tmp/grantees"
-    list_usable_hashes "$home_db" >"$tmp/hashes"
-    { plan_roles_sql && create_roles_sql; } | sql "$home_db" -v mode="$mode" -v encoding="$dump_encoding" \
-      -v tmp="$tmp" -v step="$step" >"$tmp/created"
-    rm "$tmp/hashes"
-    if [ -s "$tmp/roles.needed" ]; then
-      cat "$tmp/roles.uncreated"
-      fail "The server lacks the roles $(enumerate <"$tmp/roles.needed"). Restore as a role with CREATEROLE, or run:" \
-        "$(fit_statements 300 <"$tmp/roles.uncreated")"
-    fi
-    created=$(<"$tmp/created")
-    memberships=$(<"$tmp/memberships")
-    if [ -n "$memberships" ]; then
-      warn "Existing roles lack memberships that they had at the backup. Grant those that are needed: $memberships."
-    fi
-    if [ -n "$created" ]; then note "The restore has created the roles $created."; fi
-    keep_superusers_objects
-    leave_to_user "$tmp/roles.logins" 'New roles cannot log in until you set their passwords:'
-    leave_to_user "$tmp/roles.uncreated" 'PGUSER has not created some roles of the Backup. To create them, run:'
-    leave_to_user "$tmp/roles.withheld" 'New roles lack privileges that they had. Run what they need:'
+  local created memberships
+  list_owners >"$tmp/owners"
+  list_grantees >"$tmp/grantees"
+  list_usable_hashes "$home_db" >"$tmp/hashes"
+  { plan_roles_sql && create_roles_sql; } | sql "$home_db" -v mode="$mode" -v encoding="$dump_encoding" \
+  -v tmp="$tmp" -v step="$step" >"$tmp/created"
+  rm "$tmp/hashes"
+  if [ -s "$tmp/roles.needed" ]; then
+  cat "$tmp/roles.uncreated"
+  fail "The server lacks the roles $(enumerate <"$tmp/roles.needed"). Restore as a role with CREATEROLE, or run:" \
+  "$(fit_statements 300 <"$tmp/roles.uncreated")"
+  fi
+  created=$(<"$tmp/created")
+  memberships=$(<"$tmp/memberships")
+  if [ -n "$memberships" ]; then
+  warn "Existing roles lack memberships that they had at the backup. Grant those that are needed: $memberships."
+  fi
+  if [ -n "$created" ]; then note "The restore has created the roles $created."; fi
+  keep_superusers_objects
+  leave_to_user "$tmp/roles.logins" 'New roles cannot log in until you set their passwords:'
+  leave_to_user "$tmp/roles.uncreated" 'PGUSER has not created some roles of the Backup. To create them, run:'
+  leave_to_user "$tmp/roles.withheld" 'New roles lack privileges that they had. Run what they need:'
   }
 
   leave_to_user() { # FILE SENTENCE
-    local file=$1 sentence=$2
-    if [ ! -s "$file" ]; then return 0; fi
-    echo "$sentence" | cat - "$file"
-    warn "$sentence $(fit_statements 340 <"$file")"
+  local file=$1 sentence=$2
+  if [ ! -s "$file" ]; then return 0; fi
+  echo "$sentence" | cat - "$file"
+  warn "$sentence $(fit_statements 340 <"$file")"
   }
 
   keep_superusers_objects() {
-    local line is_refused
-    only_types 'EVENT TRIGGER|FOREIGN DATA WRAPPER' <"$tmp/all" | definitions dump |
-      sed -nE "/^ALTER (EVENT TRIGGER|FOREIGN DATA WRAPPER) $NAME OWNER TO /p" >"$tmp/list"
-    while IFS= read -r line; do
-      is_refused=$(sql "$home_db" -v owner="$(unmask <<<"${line##* }")" <<<"
-        SELECT NOT rolsuper AND current_setting('is_superuser')::bool
-        FROM pg_roles WHERE oid = to_regrole(rtrim(:'owner', ';'))")
-      if [ "$is_refused" = t ]; then printf '%s\n' "$line"; fi
-    done <"$tmp/list" >"$tmp/skipped"
-    unmask <"$tmp/skipped" >>"$tmp/roles.withheld"
+  local line is_refused
+  only_types 'EVENT TRIGGER|FOREIGN DATA WRAPPER' <"$tmp/all" | definitions dump |
+  sed -nE "/^ALTER (EVENT TRIGGER|FOREIGN DATA WRAPPER) $NAME OWNER TO /p" >"$tmp/list"
+  while IFS= read -r line; do
+  is_refused=$(sql "$home_db" -v owner="$(unmask <<<"${line##* }")" <<<"
+  SELECT NOT rolsuper AND current_setting('is_superuser')::bool
+  FROM pg_roles WHERE oid = to_regrole(rtrim(:'owner', ';'))")
+  if [ "$is_refused" = t ]; then printf '%s\n' "$line"; fi
+  done <"$tmp/list" >"$tmp/skipped"
+  unmask <"$tmp/skipped" >>"$tmp/roles.withheld"
   }
 
   list_owners() {
-    definitions dump <"$tmp/all" | sed -nE 's/^-- Name: .*; Type: .*; Owner: //p' |
-      sed -E 's/; Tablespace: .*//;/^-?$/d;s/"/""/g;s/.*/"&"/' | unmask
-    if [ "$mode" = exact ]; then
-      sed -nE "s/^ALTER DATABASE $DB OWNER TO (.*);$/\1/p" "$tmp/properties" | unmask
-    fi
+  definitions dump <"$tmp/all" | sed -nE 's/^-- Name: .*; Type: .*; Owner: //p' |
+  sed -E 's/; Tablespace: .*//;/^-?$/d;s/"/""/g;s/.*/"&"/' | unmask
+  if [ "$mode" = exact ]; then
+  sed -nE "s/^ALTER DATABASE $DB OWNER TO (.*);$/\1/p" "$tmp/properties" | unmask
+  fi
   }
 
   list_grantees() {
-    only_types 'ACL|DEFAULT ACL|POLICY|USER MAPPING' <"$tmp/all" | definitions dump >"$tmp/grants"
-    if [ "$mode" = exact ]; then cat "$tmp/properties" >>"$tmp/grants"; fi
-    sed -nE "
-      s/^(GRANT|REVOKE|ALTER DEFAULT) .* (TO|FROM) ($NAME)( WITH GRANT OPTION)?;$/\3/p
-      s/^(ALTER ROLE|CREATE USER MAPPING FOR) ($NAME) .*/\2/p
-      /^CREATE POLICY /{s/ (USING|WITH CHECK) \(.*/;/;s/.* TO ($NAME(, $NAME)*);$/\1/p;}" "$tmp/grants" |
-      { grep -oE "$NAME" || true; } | unmask
+  only_types 'ACL|DEFAULT ACL|POLICY|USER MAPPING' <"$tmp/all" | definitions dump >"$tmp/grants"
+  if [ "$mode" = exact ]; then cat "$tmp/properties" >>"$tmp/grants"; fi
+  sed -nE "
+  s/^(GRANT|REVOKE|ALTER DEFAULT) .* (TO|FROM) ($NAME)( WITH GRANT OPTION)?;$/\3/p
+  s/^(ALTER ROLE|CREATE USER MAPPING FOR) ($NAME) .*/\2/p
+  /^CREATE POLICY /{s/ (USING|WITH CHECK) \(.*/;/;s/.* TO ($NAME(, $NAME)*);$/\1/p;}" "$tmp/grants" |
+  { grep -oE "$NAME" || true; } | unmask
   }
 
   plan_roles_sql() {
-    cat <<'SQL'
+  cat <<'SQL'
   \set owners `sort -u :'tmp'/owners`
   \set grantees `sort -u :'tmp'/grantees`
   \set record `cat :'tmp'/record`
@@ -5562,58 +5562,58 @@ postgres/roles.sh: |
   \encoding UTF8
 
   WITH named AS (
-    SELECT (parse_ident(n))[1] AS name, bool_or(kind = 'owners' AND (:'super' OR :'mode' = 'exact')) AS owns,
-      bool_or(kind = 'grantees' OR :'super' OR :'mode' = 'exact') AS needed
-    FROM unnest(ARRAY['owners', 'grantees']) kind,
-      unnest(string_to_array(current_setting('minutehand.' || kind), E'\n')) n GROUP BY 1),
+  SELECT (parse_ident(n))[1] AS name, bool_or(kind = 'owners' AND (:'super' OR :'mode' = 'exact')) AS owns,
+  bool_or(kind = 'grantees' OR :'super' OR :'mode' = 'exact') AS needed
+  FROM unnest(ARRAY['owners', 'grantees']) kind,
+  unnest(string_to_array(current_setting('minutehand.' || kind), E'\n')) n GROUP BY 1),
   recorded AS (SELECT r->>'name' AS name, r FROM jsonb_array_elements(:'record'::jsonb->'roles') r)
   SELECT coalesce(jsonb_object_agg(name, coalesce(r, '{}') || jsonb_build_object('owns', owns, 'needed', needed,
-    'new', :'can' AND coalesce(needed, :'super' OR r @> '{"superuser":false,"replication":false,"bypassrls":false}'))),
-    '{}') AS missing
+  'new', :'can' AND coalesce(needed, :'super' OR r @> '{"superuser":false,"replication":false,"bypassrls":false}'))),
+  '{}') AS missing
   FROM named FULL JOIN recorded USING (name)
   WHERE name <> 'public' AND name NOT IN (SELECT rolname FROM pg_roles) AND needed IS NOT FALSE \gset
 
   WITH missing AS (SELECT name, r, (r->>'new')::bool AS is_new FROM jsonb_each(:'missing') m(name, r)),
   plan(step, is_new, is_withheld, statement) AS (
-    SELECT 1, is_new, false, concat_ws(' ', format('CREATE ROLE %I', name),
-      CASE WHEN r->>'inherit' = 'false' THEN 'NOINHERIT' END,
-      CASE WHEN r->>'login' = 'true' AND :'trial' THEN 'LOGIN'
-        WHEN r->>'login' = 'true' AND NOT is_new THEN $$LOGIN PASSWORD '...'$$ END,
-      'CONNECTION LIMIT ' || nullif((r->>'limit')::int, -1), 'VALID UNTIL ' || quote_literal(r->>'until'))
-    FROM missing
-    UNION ALL
-    SELECT 2, is_new, true, format('ALTER ROLE %I %s', name, string_agg(upper(a), ' '))
-    FROM missing, unnest('{superuser,createrole,createdb,replication,bypassrls}'::text[]) a
-    WHERE r->>a = 'true' GROUP BY name, is_new
-    UNION ALL
-    SELECT 3, g.is_new IS NOT FALSE AND u.is_new IS NOT FALSE,
-      EXISTS (SELECT FROM pg_roles p WHERE pg_has_role(old.oid, p.oid, 'MEMBER') AND rolname <> 'pg_database_owner'
-        AND (rolname ~ '^pg_' OR rolsuper OR rolcreaterole OR rolcreatedb OR rolreplication OR rolbypassrls))
-      OR (:SERVER_VERSION_NUM >= 160000 AND pg_has_role(old.oid, 'MEMBER WITH ADMIN OPTION') IS FALSE),
-      format('GRANT %I TO %I', role, member) || CASE
-        WHEN :SERVER_VERSION_NUM >= 160000 AND inherit IS NOT NULL THEN
-          format(' WITH ADMIN %s, INHERIT %s, SET %s', (admin AND member <> current_user)::text, inherit::text, set::text)
-        WHEN admin THEN ' WITH ADMIN OPTION' ELSE '' END
-    FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text, admin bool, inherit bool, set bool)
-      LEFT JOIN missing g ON g.name = role LEFT JOIN missing u ON u.name = member
-      LEFT JOIN pg_roles old ON old.rolname = role
-    WHERE coalesce(g.name, u.name) IS NOT NULL
-      AND ARRAY[role, member] <@ array(SELECT rolname::text FROM pg_roles UNION SELECT name FROM missing)
-    UNION ALL
-    SELECT 4, is_new, false, format('ALTER ROLE %I SET %I TO %s', name, s[1], CASE
-      WHEN s[1] ~ '^search_path$|_libraries$|_tablespaces$' THEN (
-        SELECT coalesce(string_agg(quote_literal(btrim(item[1], '"')), ', '), quote_literal(''))
-        FROM regexp_matches(s[2], '"[^"]*"|[^, ]+', 'g') item)
-      ELSE quote_literal(s[2]) END)
-    FROM missing, jsonb_array_elements_text(r->'settings') t, regexp_match(t, '^(\w+)=(.*)') s)
+  SELECT 1, is_new, false, concat_ws(' ', format('CREATE ROLE %I', name),
+  CASE WHEN r->>'inherit' = 'false' THEN 'NOINHERIT' END,
+  CASE WHEN r->>'login' = 'true' AND :'trial' THEN 'LOGIN'
+  WHEN r->>'login' = 'true' AND NOT is_new THEN $$LOGIN PASSWORD '...'$$ END,
+  'CONNECTION LIMIT ' || nullif((r->>'limit')::int, -1), 'VALID UNTIL ' || quote_literal(r->>'until'))
+  FROM missing
+  UNION ALL
+  SELECT 2, is_new, true, format('ALTER ROLE %I %s', name, string_agg(upper(a), ' '))
+  FROM missing, unnest('{superuser,createrole,createdb,replication,bypassrls}'::text[]) a
+  WHERE r->>a = 'true' GROUP BY name, is_new
+  UNION ALL
+  SELECT 3, g.is_new IS NOT FALSE AND u.is_new IS NOT FALSE,
+  EXISTS (SELECT FROM pg_roles p WHERE pg_has_role(old.oid, p.oid, 'MEMBER') AND rolname <> 'pg_database_owner'
+  AND (rolname ~ '^pg_' OR rolsuper OR rolcreaterole OR rolcreatedb OR rolreplication OR rolbypassrls))
+  OR (:SERVER_VERSION_NUM >= 160000 AND pg_has_role(old.oid, 'MEMBER WITH ADMIN OPTION') IS FALSE),
+  format('GRANT %I TO %I', role, member) || CASE
+  WHEN :SERVER_VERSION_NUM >= 160000 AND inherit IS NOT NULL THEN
+  format(' WITH ADMIN %s, INHERIT %s, SET %s', (admin AND member <> current_user)::text, inherit::text, set::text)
+  WHEN admin THEN ' WITH ADMIN OPTION' ELSE '' END
+  FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text, admin bool, inherit bool, set bool)
+  LEFT JOIN missing g ON g.name = role LEFT JOIN missing u ON u.name = member
+  LEFT JOIN pg_roles old ON old.rolname = role
+  WHERE coalesce(g.name, u.name) IS NOT NULL
+  AND ARRAY[role, member] <@ array(SELECT rolname::text FROM pg_roles UNION SELECT name FROM missing)
+  UNION ALL
+  SELECT 4, is_new, false, format('ALTER ROLE %I SET %I TO %s', name, s[1], CASE
+  WHEN s[1] ~ '^search_path$|_libraries$|_tablespaces$' THEN (
+  SELECT coalesce(string_agg(quote_literal(btrim(item[1], '"')), ', '), quote_literal(''))
+  FROM regexp_matches(s[2], '"[^"]*"|[^, ]+', 'g') item)
+  ELSE quote_literal(s[2]) END)
+  FROM missing, jsonb_array_elements_text(r->'settings') t, regexp_match(t, '^(\w+)=(.*)') s)
   SELECT coalesce(jsonb_agg(jsonb_build_object('statement', statement, 'fate', CASE WHEN NOT is_new THEN 'uncreated'
-    WHEN is_withheld AND NOT :'trial' THEN 'withheld' ELSE 'run' END) ORDER BY step, statement), '[]') AS plan
+  WHEN is_withheld AND NOT :'trial' THEN 'withheld' ELSE 'run' END) ORDER BY step, statement), '[]') AS plan
   FROM plan \gset
   SQL
   }
 
   create_roles_sql() {
-    cat <<'SQL'
+  cat <<'SQL'
   SELECT format('jsonb_to_recordset(%L) p(statement text, fate text)', :'plan') AS statements \gset
   SELECT statement || ';' FROM :statements WHERE fate = 'uncreated' \g :tmp/roles.uncreated
   SELECT statement || ';' FROM :statements WHERE fate = 'withheld' \g :tmp/roles.withheld
@@ -5621,7 +5621,7 @@ postgres/roles.sh: |
   \g :tmp/roles.needed
   SELECT jsonb_path_exists(:'missing', '$.* ? (@.needed == true && @.new == false)') AS stuck \gset
   \if :stuck
-    \quit
+  \quit
   \endif
 
   SELECT string_agg(format('%I in %I', member, role), ', ')
@@ -5632,16 +5632,16 @@ postgres/roles.sh: |
 
   -- Only a member of a role can give objects to it.
   SELECT format('GRANT %I TO CURRENT_USER', name)
-    || CASE WHEN :SERVER_VERSION_NUM >= 160000 THEN ' WITH INHERIT true, SET true' ELSE '' END
+  || CASE WHEN :SERVER_VERSION_NUM >= 160000 THEN ' WITH INHERIT true, SET true' ELSE '' END
   FROM jsonb_each(:'missing') m(name, r) JOIN pg_roles ON rolname = name
   WHERE r->>'owns' = 'true' AND NOT pg_has_role(oid, 'USAGE') \gexec
 
   SELECT coalesce(string_agg(quote_ident(name), ', ' ORDER BY name), '') AS names,
-    coalesce(array_agg(name) FILTER (WHERE r->>'login' IS DISTINCT FROM 'false'), '{}') AS logins
+  coalesce(array_agg(name) FILTER (WHERE r->>'login' IS DISTINCT FROM 'false'), '{}') AS logins
   FROM jsonb_each(:'missing') m(name, r) WHERE r->>'new' = 'true' \gset
   SQL
-    set_passwords_sql
-    cat <<'SQL'
+  set_passwords_sql
+  cat <<'SQL'
   SELECT format($$ALTER ROLE %I LOGIN PASSWORD '...';$$, rolname) FROM pg_roles
   WHERE rolname = ANY(:'logins') AND NOT rolcanlogin ORDER BY 1 \g :tmp/roles.logins
   \echo -n :names
@@ -5654,163 +5654,163 @@ postgres/room.sh: |
   watcher=''
 
   check_space() {
-    local size answer fits pause shortage needs
-    read_capacity
-    {
-      needed_space_sql
-      volumes_sql
-      shortage_sql
-    } >"$tmp/room.sql"
-    loaded_size=$(read_record "$home_db" size)
-    if [ -z "$loaded_size" ]; then loaded_size=$(guess_size); fi
-    size=$loaded_size
-    if [ "$reserved_size" != '{}' ]; then size=$(add_reserved_size); fi
-    if ! answer=$(measure_room "$size" true); then
-      warn "The free space was not checked: $(cause)"
-      forget_errors
-      return
-    fi
-    IFS='|' read -r fits pause shortage needs <<<"$answer"
-    needed_space=${needs%% (*}
-    if [ "$fits" = f ]; then fail "The restore needs $needs. $shortage"; fi
-    echo "The restore needs $needs."
-    if [ "$fits" = t ]; then
-      watch_pause=$pause
-    else
-      echo "$UNKNOWN_CAPACITY"
-    fi
-    forget_errors
+  local size answer fits pause shortage needs
+  read_capacity
+  {
+  needed_space_sql
+  volumes_sql
+  shortage_sql
+  } >"$tmp/room.sql"
+  loaded_size=$(read_record "$home_db" size)
+  if [ -z "$loaded_size" ]; then loaded_size=$(guess_size); fi
+  size=$loaded_size
+  if [ "$reserved_size" != '{}' ]; then size=$(add_reserved_size); fi
+  if ! answer=$(measure_room "$size" true); then
+  warn "The free space was not checked: $(cause)"
+  forget_errors
+  return
+  fi
+  IFS='|' read -r fits pause shortage needs <<<"$answer"
+  needed_space=${needs%% (*}
+  if [ "$fits" = f ]; then fail "The restore needs $needs. $shortage"; fi
+  echo "The restore needs $needs."
+  if [ "$fits" = t ]; then
+  watch_pause=$pause
+  else
+  echo "$UNKNOWN_CAPACITY"
+  fi
+  forget_errors
   }
 
   has_room_for_sorts() { # COUNT
-    local count=$1 size answer
-    size=$(sql "$home_db" -v size="$loaded_size" -v count="$count" <<<"
-      SELECT :'size'::jsonb || jsonb_build_object('sort', (:'size'::jsonb->>'sort')::numeric * :count)") || return
-    answer=$(measure_room "$size" true 2>&3) || return
-    [[ $answer = t* ]]
+  local count=$1 size answer
+  size=$(sql "$home_db" -v size="$loaded_size" -v count="$count" <<<"
+  SELECT :'size'::jsonb || jsonb_build_object('sort', (:'size'::jsonb->>'sort')::numeric * :count)") || return
+  answer=$(measure_room "$size" true 2>&3) || return
+  [[ $answer = t* ]]
   }
 
   reserve_space() {
-    if [ ${#destinations[@]} != 1 ]; then reserved_size=$(add_reserved_size); fi
+  if [ ${#destinations[@]} != 1 ]; then reserved_size=$(add_reserved_size); fi
   }
 
   add_reserved_size() {
-    sql "$home_db" -v a="$reserved_size" -v b="$loaded_size" -v scratch="$scratch" <<'SQL'
+  sql "$home_db" -v a="$reserved_size" -v b="$loaded_size" -v scratch="$scratch" <<'SQL'
   SELECT jsonb_build_object('tablespaces', jsonb_object_agg(key, bytes),
-    'sort', greatest((:'a'::jsonb->>'sort')::numeric, (:'b'::jsonb->>'sort')::numeric))
+  'sort', greatest((:'a'::jsonb->>'sort')::numeric, (:'b'::jsonb->>'sort')::numeric))
   FROM (SELECT key, greatest(0, sum(value::numeric)) AS bytes FROM (
-    SELECT * FROM jsonb_each_text(:'a'::jsonb->'tablespaces')
-    UNION ALL SELECT * FROM jsonb_each_text(:'b'::jsonb->'tablespaces')
-    UNION ALL SELECT spcname, (-pg_database_size(datname))::text
-      FROM pg_database JOIN pg_tablespace t ON t.oid = dattablespace WHERE datname = :'scratch'
+  SELECT * FROM jsonb_each_text(:'a'::jsonb->'tablespaces')
+  UNION ALL SELECT * FROM jsonb_each_text(:'b'::jsonb->'tablespaces')
+  UNION ALL SELECT spcname, (-pg_database_size(datname))::text
+  FROM pg_database JOIN pg_tablespace t ON t.oid = dattablespace WHERE datname = :'scratch'
   ) parts GROUP BY key) sums
   SQL
   }
 
   measure_room() { # SIZE LOGGED, as in space.sh
-    local size=$1 logged=$2
-    sql "${admin_db:-$home_db}" -v size="$size" -v logged="$logged" -v reuse=true -v stated="${stated_capacity:-NULL}" \
-      -v declared="${declared_capacity:-NULL}" -v declared_log="${declared_log_capacity:-NULL}" <"$tmp/room.sql"
+  local size=$1 logged=$2
+  sql "${admin_db:-$home_db}" -v size="$size" -v logged="$logged" -v reuse=true -v stated="${stated_capacity:-NULL}" \
+  -v declared="${declared_capacity:-NULL}" -v declared_log="${declared_log_capacity:-NULL}" <"$tmp/room.sql"
   }
 
   volumes_sql() {
-    cat <<'SQL'
+  cat <<'SQL'
   BEGIN;
   SET LOCAL minutehand.volumes = '[]';
   SELECT set_config('minutehand.paths', string_agg(' pg_tblspc/' || oid, ''), true)
   FROM pg_tablespace WHERE oid >= 16384 \g /dev/null
   DO $do$ BEGIN
-    CREATE TEMPORARY TABLE volume(path text, device text, blocks numeric, block numeric);
-    EXECUTE format('COPY pg_temp.volume FROM PROGRAM %L (DELIMITER '' '')',
-      'for p in base pg_wal' || current_setting('minutehand.paths')
-      || '; do echo $p $(stat -c %d $p/) $(stat -fc "%a %S" $p/); done');
-    PERFORM set_config('minutehand.volumes', jsonb_agg(v)::text, true) FROM pg_temp.volume v;
+  CREATE TEMPORARY TABLE volume(path text, device text, blocks numeric, block numeric);
+  EXECUTE format('COPY pg_temp.volume FROM PROGRAM %L (DELIMITER '' '')',
+  'for p in base pg_wal' || current_setting('minutehand.paths')
+  || '; do echo $p $(stat -c %d $p/) $(stat -fc "%a %S" $p/); done');
+  PERFORM set_config('minutehand.volumes', jsonb_agg(v)::text, true) FROM pg_temp.volume v;
   EXCEPTION WHEN OTHERS THEN NULL; END $do$;
   SQL
   }
 
   shortage_sql() {
-    cat <<'SQL'
+  cat <<'SQL'
   WITH wanted(path, bytes) AS (
-    SELECT coalesce('pg_tblspc/' || oid, 'base'), value::numeric
-    FROM jsonb_each_text(:'size'::jsonb->'tablespaces') LEFT JOIN pg_tablespace ON spcname = key AND oid >= 16384
-    UNION ALL VALUES ('base', :sort), ('pg_wal', :log)),
+  SELECT coalesce('pg_tblspc/' || oid, 'base'), value::numeric
+  FROM jsonb_each_text(:'size'::jsonb->'tablespaces') LEFT JOIN pg_tablespace ON spcname = key AND oid >= 16384
+  UNION ALL VALUES ('base', :sort), ('pg_wal', :log)),
   measured AS (
-    SELECT * FROM jsonb_to_recordset(current_setting('minutehand.volumes')::jsonb)
-      v(path text, device text, blocks numeric, block numeric)),
+  SELECT * FROM jsonb_to_recordset(current_setting('minutehand.volumes')::jsonb)
+  v(path text, device text, blocks numeric, block numeric)),
   used(base, total) AS MATERIALIZED (
-    SELECT base, :wal + greatest(base, (SELECT sum(pg_database_size(oid)) FROM pg_database
-      WHERE has_database_privilege(oid, 'CONNECT') AND current_setting('minutehand.paths') <> ''))
-    FROM pg_database, coalesce(
-      CASE dattablespace WHEN 1663 THEN pg_tablespace_size(dattablespace) END,
-      (SELECT sum(pg_database_size(oid)) FROM pg_database
-        WHERE has_database_privilege(oid, 'CONNECT') AND dattablespace = 1663)) base
-    WHERE datname = current_database()),
+  SELECT base, :wal + greatest(base, (SELECT sum(pg_database_size(oid)) FROM pg_database
+  WHERE has_database_privilege(oid, 'CONNECT') AND current_setting('minutehand.paths') <> ''))
+  FROM pg_database, coalesce(
+  CASE dattablespace WHEN 1663 THEN pg_tablespace_size(dattablespace) END,
+  (SELECT sum(pg_database_size(oid)) FROM pg_database
+  WHERE has_database_privilege(oid, 'CONNECT') AND dattablespace = 1663)) base
+  WHERE datname = current_database()),
   places(rank, place, need, free) AS (
-    SELECT 1, 'of the stated capacity', :need, :stated - total FROM used
-    UNION ALL
-    SELECT 2, 'on the volume of ' || string_agg(DISTINCT replace(path, 'base', 'the data'), ' and '),
-      sum(bytes), min(blocks * block)
-    FROM wanted JOIN measured USING (path) GROUP BY device
-    UNION ALL
-    SELECT 3, format('on the application''s %s of %s', name, pg_size_pretty(size)), sum(bytes), size * 0.93 - sum(taken)
-    FROM used, LATERAL (VALUES
-      ('base', base, 'volume', :declared::numeric),
-      ('pg_wal', :wal, CASE WHEN :declared_log IS NULL THEN 'volume' ELSE 'WAL volume' END,
-        coalesce(:declared_log, :declared::numeric))) d(path, taken, name, size)
-    JOIN (SELECT path, sum(bytes) AS bytes FROM wanted GROUP BY path) w USING (path) GROUP BY name, size)
+  SELECT 1, 'of the stated capacity', :need, :stated - total FROM used
+  UNION ALL
+  SELECT 2, 'on the volume of ' || string_agg(DISTINCT replace(path, 'base', 'the data'), ' and '),
+  sum(bytes), min(blocks * block)
+  FROM wanted JOIN measured USING (path) GROUP BY device
+  UNION ALL
+  SELECT 3, format('on the application''s %s of %s', name, pg_size_pretty(size)), sum(bytes), size * 0.93 - sum(taken)
+  FROM used, LATERAL (VALUES
+  ('base', base, 'volume', :declared::numeric),
+  ('pg_wal', :wal, CASE WHEN :declared_log IS NULL THEN 'volume' ELSE 'WAL volume' END,
+  coalesce(:declared_log, :declared::numeric))) d(path, taken, name, size)
+  JOIN (SELECT path, sum(bytes) AS bytes FROM wanted GROUP BY path) w USING (path) GROUP BY name, size)
   SELECT need <= free,
-    round(least(5, greatest(0.2, (free - need) / 2e9)), 1),
-    format('Only %s are free %s, so %s are missing. Free some space%s, or enlarge the volume. '
-      'If the server can hold %sMi in total, --parameter capacity with its true size overrides this check.',
-      pg_size_pretty(greatest(0, floor(free))), place, pg_size_pretty(ceil(need - free)),
-      (SELECT ', for example by dropping ' || min(datname::text) || ' if you no longer need it' FROM pg_database
-        WHERE datname ~ '^undo_.*_[0-9a-f]{8}$'),
-      ceil((total + :need) / 1048576)),
-    :'needs'
+  round(least(5, greatest(0.2, (free - need) / 2e9)), 1),
+  format('Only %s are free %s, so %s are missing. Free some space%s, or enlarge the volume. '
+  'If the server can hold %sMi in total, --parameter capacity with its true size overrides this check.',
+  pg_size_pretty(greatest(0, floor(free))), place, pg_size_pretty(ceil(need - free)),
+  (SELECT ', for example by dropping ' || min(datname::text) || ' if you no longer need it' FROM pg_database
+  WHERE datname ~ '^undo_.*_[0-9a-f]{8}$'),
+  ceil((total + :need) / 1048576)),
+  :'needs'
   FROM used LEFT JOIN places ON free IS NOT NULL ORDER BY rank, free - need LIMIT 1;
   ROLLBACK;
   SQL
   }
 
   guess_size() {
-    local rows bytes packed most tables indexes
-    only_types 'ROWS|BLOBS' <"$tmp/all" | archive_sql dump | wc -lc >"$tmp/counts"
-    read -r rows bytes <"$tmp/counts"
-    packed=$(stat -c %s dump)
-    most=$((rows * 2000 + 3 * packed))
-    if ((bytes > most)) && ! has_zstd dump; then bytes=$most; fi
-    tables=$(only_types ROWS <"$tmp/all" | wc -l)
-    indexes=$(only_types 'INDEX|CONSTRAINT' <"$tmp/all" | wc -l)
-    bytes=$((8000000 + bytes + rows * 30 + rows * 25 * indexes / (tables ? tables : 1)))
-    echo "{\"tablespaces\": {\"pg_default\": $bytes}, \"sort\": $((indexes ? rows * 20 : 0))}"
+  local rows bytes packed most tables indexes
+  only_types 'ROWS|BLOBS' <"$tmp/all" | archive_sql dump | wc -lc >"$tmp/counts"
+  read -r rows bytes <"$tmp/counts"
+  packed=$(stat -c %s dump)
+  most=$((rows * 2000 + 3 * packed))
+  if ((bytes > most)) && ! has_zstd dump; then bytes=$most; fi
+  tables=$(only_types ROWS <"$tmp/all" | wc -l)
+  indexes=$(only_types 'INDEX|CONSTRAINT' <"$tmp/all" | wc -l)
+  bytes=$((8000000 + bytes + rows * 30 + rows * 25 * indexes / (tables ? tables : 1)))
+  echo "{\"tablespaces\": {\"pg_default\": $bytes}, \"sort\": $((indexes ? rows * 20 : 0))}"
   }
 
   watch_space() { # SIZE PAUSE
-    local size=$1 pause=$2 reserve answer fits shortage
-    reserve=$(sql "$home_db" -v size="$size" <<<"
-      SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_object_agg(key, least(value::numeric / 20, 5e8)))
-      FROM jsonb_each_text(:'size'::jsonb->'tablespaces')")
-    while sleep "$pause"; do
-      answer=$(measure_room "$reserve" true) || continue
-      IFS='|' read -r fits pause shortage _ <<<"$answer"
-      if [ "$fits" != f ]; then continue; fi
-      echo 'The restore was stopped, because the server was about to run out of space.' \
-        "${shortage%%, so *}. Free some space, or enlarge the volume." >"$tmp/stopped"
-      sql "$home_db" <<<"SELECT pg_terminate_backend(pid) FROM pg_stat_activity
-        WHERE application_name = '$PGAPPNAME load'" || true
-    done
+  local size=$1 pause=$2 reserve answer fits shortage
+  reserve=$(sql "$home_db" -v size="$size" <<<"
+  SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_object_agg(key, least(value::numeric / 20, 5e8)))
+  FROM jsonb_each_text(:'size'::jsonb->'tablespaces')")
+  while sleep "$pause"; do
+  answer=$(measure_room "$reserve" true) || continue
+  IFS='|' read -r fits pause shortage _ <<<"$answer"
+  if [ "$fits" != f ]; then continue; fi
+  echo 'The restore was stopped, because the server was about to run out of space.' \
+  "${shortage%%, so *}. Free some space, or enlarge the volume." >"$tmp/stopped"
+  sql "$home_db" <<<"SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+  WHERE application_name = '$PGAPPNAME load'" || true
+  done
   }
 
   start_watching() {
-    if [ -z "$watch_pause" ]; then return 0; fi
-    watch_space "$loaded_size" "$watch_pause" >/dev/null 2>&1 3>&- &
-    watcher=$!
+  if [ -z "$watch_pause" ]; then return 0; fi
+  watch_space "$loaded_size" "$watch_pause" >/dev/null 2>&1 3>&- &
+  watcher=$!
   }
 
   stop_watching() {
-    if [ -n "$watcher" ]; then kill "$watcher" 2>/dev/null || true; fi
-    watcher=''
+  if [ -n "$watcher" ]; then kill "$watcher" 2>/dev/null || true; fi
+  watcher=''
   }
 postgres/scratch.sh: |
   
@@ -5818,13 +5818,13 @@ postgres/scratch.sh: |
   name_scratch() { set_scratch "minutehand_new_${target_key}_$(date +%s)$RANDOM"; }
 
   list_databases() { # PATTERN
-    local pattern=$1
-    sql "$admin_db" <<<"SELECT datname FROM pg_database WHERE datname ~ '$pattern' ORDER BY 1"
+  local pattern=$1
+  sql "$admin_db" <<<"SELECT datname FROM pg_database WHERE datname ~ '$pattern' ORDER BY 1"
   }
 
   drop_database() { # NAME
-    local name=$1
-    sql "$admin_db" -v db="$name" <<'SQL'
+  local name=$1
+  sql "$admin_db" -v db="$name" <<'SQL'
   SELECT set_config('statement_timeout', least(setting::bigint * 10, 3600000)::text, false)
   FROM pg_settings WHERE name = 'lock_timeout' \g /dev/null
   SELECT format('ALTER DATABASE %I IS_TEMPLATE false', datname)
@@ -5834,41 +5834,41 @@ postgres/scratch.sh: |
   }
 
   abandon_scratch() {
-    if [ -n "$scratch" ]; then drop_database "$scratch" || true; fi
-    set_scratch ''
+  if [ -n "$scratch" ]; then drop_database "$scratch" || true; fi
+  set_scratch ''
   }
 
   drop_abandoned_scratches() {
-    local names name
-    if [ -z "$admin_db" ]; then return 0; fi
-    names=$(list_databases "^minutehand_new_${target_key}_[0-9]+$") || true
-    for name in $names; do drop_database "$name" || true; done
-    forget_errors
+  local names name
+  if [ -z "$admin_db" ]; then return 0; fi
+  names=$(list_databases "^minutehand_new_${target_key}_[0-9]+$") || true
+  for name in $names; do drop_database "$name" || true; done
+  forget_errors
   }
 
   create_scratch() {
-    sed -n "1p;/^ALTER DATABASE $DB OWNER TO /p" "$tmp/properties" | create_database "$admin_db" "$scratch" || return
-    {
-      foundation_sql "$tmp/all" || exit
-      echo 'BEGIN;'
-      properties_sql /dev/null || exit
-      echo 'ROLLBACK;'
-    } | load "$(sibling "$scratch")"
+  sed -n "1p;/^ALTER DATABASE $DB OWNER TO /p" "$tmp/properties" | create_database "$admin_db" "$scratch" || return
+  {
+  foundation_sql "$tmp/all" || exit
+  echo 'BEGIN;'
+  properties_sql /dev/null || exit
+  echo 'ROLLBACK;'
+  } | load "$(sibling "$scratch")"
   }
 
   fill_scratch() { # COMMAND that tells whether the server has room for a number of sorts
-    local has_room=$1 database
-    database=$(sibling "$scratch")
-    without_types "$FOUNDATION" <"$tmp/all" >"$tmp/remaining"
-    touch "$tmp/loading"
-    if can_load_directly "$database"; then load_directly "$database" "$has_room"; fi
-    {
-      echo 'SET synchronous_commit = off;'
-      render <"$tmp/remaining"
-      properties_sql /dev/null
-      end_restoring_sql
-    } | load "$database"
-    rm "$tmp/loading"
+  local has_room=$1 database
+  database=$(sibling "$scratch")
+  without_types "$FOUNDATION" <"$tmp/all" >"$tmp/remaining"
+  touch "$tmp/loading"
+  if can_load_directly "$database"; then load_directly "$database" "$has_room"; fi
+  {
+  echo 'SET synchronous_commit = off;'
+  render <"$tmp/remaining"
+  properties_sql /dev/null
+  end_restoring_sql
+  } | load "$database"
+  rm "$tmp/loading"
   }
 postgres/selection.sh: |
   . "${0%/*}/../shared/unmatched.sh"
@@ -5877,9 +5877,9 @@ postgres/selection.sh: |
   GRANT_OR_EXCLUDE="PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases."
 
   find_databases() { # DATABASE to connect to
-    local database=$1
-    sql "$database" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" \
-      -v provider="$PROVIDER_DATABASES" >"$tmp/found" <<'SQL'
+  local database=$1
+  sql "$database" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" \
+  -v provider="$PROVIDER_DATABASES" >"$tmp/found" <<'SQL'
   SELECT string_to_array(:'wanted', ',') AS wanted, string_to_array(:'unwanted', ',') AS unwanted \gset
 
   SELECT coalesce(array_agg(replace(regexp_replace(name, $$[%_\\]$$, $$\\\&$$, 'g'), '*', '%')), '{}') AS patterns
@@ -5892,100 +5892,100 @@ postgres/selection.sh: |
   WHERE name NOT IN (SELECT datname FROM pg_database) \g :tmp/unmatched
 
   SELECT CASE
-    WHEN datname = ANY(:'unwanted'::text[]) THEN 'excluded '
-    WHEN datname = ANY(:'wanted'::text[]) THEN 'named '
-    WHEN datname LIKE ANY(:'patterns'::text[]) THEN 'excluded '
-    WHEN '*' <> ALL(:'wanted'::text[]) THEN 'excluded '
-    WHEN datname = current_database() THEN 'connected '
-    WHEN has_database_privilege(oid, 'CONNECT') THEN 'allowed '
-    ELSE 'denied ' END || datname
+  WHEN datname = ANY(:'unwanted'::text[]) THEN 'excluded '
+  WHEN datname = ANY(:'wanted'::text[]) THEN 'named '
+  WHEN datname LIKE ANY(:'patterns'::text[]) THEN 'excluded '
+  WHEN '*' <> ALL(:'wanted'::text[]) THEN 'excluded '
+  WHEN datname = current_database() THEN 'connected '
+  WHEN has_database_privilege(oid, 'CONNECT') THEN 'allowed '
+  ELSE 'denied ' END || datname
   FROM pg_database
   WHERE datname = ANY(:'wanted'::text[]) OR (datallowconn AND NOT datistemplate AND datconnlimit <> -2
-    AND datname !~ ('^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|' || :'provider' || ')$'))
+  AND datname !~ ('^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|' || :'provider' || ')$'))
   ORDER BY datname;
   SQL
   }
 
   is_in_use() { # NAME
-    local name=$1 tables
-    if [ "$name" != postgres ]; then return 0; fi
-    if ! tables=$(sql postgres <<<'SELECT count(*) FROM pg_stat_user_tables' 2>&3); then
-      record uncertain "The database postgres may have tables, but $GRANT_OR_EXCLUDE"
-    fi
-    [ "${tables:-0}" != 0 ]
+  local name=$1 tables
+  if [ "$name" != postgres ]; then return 0; fi
+  if ! tables=$(sql postgres <<<'SELECT count(*) FROM pg_stat_user_tables' 2>&3); then
+  record uncertain "The database postgres may have tables, but $GRANT_OR_EXCLUDE"
+  fi
+  [ "${tables:-0}" != 0 ]
   }
 
   mark_if_server_is_empty() {
-    local found
-    is_plain "${PGDATABASE:-unset}" || return 0
-    found=$(sql postgres 2>&3 <<<"SELECT EXISTS (SELECT FROM pg_stat_user_tables) OR EXISTS (
-      SELECT FROM pg_database WHERE datname !~ '^(postgres|template[01]|$PROVIDER_DATABASES)\$')") || return 0
-    if [ "$found" = f ]; then mark_no_database; fi
+  local found
+  is_plain "${PGDATABASE:-unset}" || return 0
+  found=$(sql postgres 2>&3 <<<"SELECT EXISTS (SELECT FROM pg_stat_user_tables) OR EXISTS (
+  SELECT FROM pg_database WHERE datname !~ '^(postgres|template[01]|$PROVIDER_DATABASES)\$')") || return 0
+  if [ "$found" = f ]; then mark_no_database; fi
   }
 
   lacks_all_named() { [[ $DATABASES != *\** ]] && ! grep -qv '^excluded ' <(tr '\0' '\n' <"$tmp/found"); }
 
   fail_for_login_database() {
-    if grep -aq 'database .* does not exist' "$tmp/errors"; then mark_if_server_is_empty; fi
-    fail "$(cause)"
+  if grep -aq 'database .* does not exist' "$tmp/errors"; then mark_if_server_is_empty; fi
+  fail "$(cause)"
   }
 
   record_excluded() { # NAME
-    local name=$1
-    if [ "$name" != postgres ]; then record excluded "database $name"; fi
+  local name=$1
+  if [ "$name" != postgres ]; then record excluded "database $name"; fi
   }
 
   record_other_databases() {
-    local entry name text others=()
-    find_databases "$PGDATABASE" || fail_for_login_database
-    while IFS= read -rd '' -u4 entry; do
-      name=${entry#* }
-      if [[ $entry = connected* ]]; then continue; fi
-      if has_own_secret || [[ $SECRET = *-backup ]]; then
-        record_excluded "$name"
-      elif is_in_use "$name"; then
-        others+=("$name")
-      fi
-    done 4<"$tmp/found"
-    if [ ${#others[@]} = 0 ]; then return 0; fi
-    text=$(printf '%s\n' "${others[@]}" | enumerate)
-    text="Secret $SECRET names only $PGDATABASE, so these databases were left out: $text. Set $ANNOTATION.databases to"
-    text+=" \"*\", with a Secret whose role can read them, or to \"$PGDATABASE\" if this Plan is only for that."
-    record missing "$text"
+  local entry name text others=()
+  find_databases "$PGDATABASE" || fail_for_login_database
+  while IFS= read -rd '' -u4 entry; do
+  name=${entry#* }
+  if [[ $entry = connected* ]]; then continue; fi
+  if has_own_secret || [[ $SECRET = *-backup ]]; then
+  record_excluded "$name"
+  elif is_in_use "$name"; then
+  others+=("$name")
+  fi
+  done 4<"$tmp/found"
+  if [ ${#others[@]} = 0 ]; then return 0; fi
+  text=$(printf '%s\n' "${others[@]}" | enumerate)
+  text="Secret $SECRET names only $PGDATABASE, so these databases were left out: $text. Set $ANNOTATION.databases to"
+  text+=" \"*\", with a Secret whose role can read them, or to \"$PGDATABASE\" if this Plan is only for that."
+  record missing "$text"
   }
 
   select_databases() {
-    local missing entry name
-    if [ -z "${PGDATABASE:-}" ] || ! find_databases "$PGDATABASE"; then
-      find_databases postgres || find_databases template1 || exit 1
-    fi
-    forget_errors
-    missing=$(tr -d '\0' <"$tmp/missing")
-    if [ -n "$missing" ]; then
-      missing="The server has no database $missing. Restore it, or correct $ANNOTATION.databases."
-      if lacks_all_named; then
-        mark_no_database
-        fail "$missing"
-      fi
-      record missing "$missing"
-    fi
-    while IFS= read -rd '' -u4 entry; do
-      name=${entry#* }
-      if [[ $entry = excluded* ]]; then
-        record_excluded "$name"
-      elif [[ $entry != named* ]] && ! is_in_use "$name"; then
-        continue
-      elif [[ $entry = denied* ]]; then
-        record missing "The database $name was left out, because $GRANT_OR_EXCLUDE"
-      else
-        printf '%s\0' "$name"
-      fi
-    done 4<"$tmp/found"
+  local missing entry name
+  if [ -z "${PGDATABASE:-}" ] || ! find_databases "$PGDATABASE"; then
+  find_databases postgres || find_databases template1 || exit 1
+  fi
+  forget_errors
+  missing=$(tr -d '\0' <"$tmp/missing")
+  if [ -n "$missing" ]; then
+  missing="The server has no database $missing. Restore it, or correct $ANNOTATION.databases."
+  if lacks_all_named; then
+  mark_no_database
+  fail "$missing"
+  fi
+  record missing "$missing"
+  fi
+  while IFS= read -rd '' -u4 entry; do
+  name=${entry#* }
+  if [[ $entry = excluded* ]]; then
+  record_excluded "$name"
+  elif [[ $entry != named* ]] && ! is_in_use "$name"; then
+  continue
+  elif [[ $entry = denied* ]]; then
+  record missing "The database $name was left out, because $GRANT_OR_EXCLUDE"
+  else
+  printf '%s\0' "$name"
+  fi
+  done 4<"$tmp/found"
   }
 
   report_unmatched_databases() { # NAME of each database in the Backup...
-    printf '%s\n' "$@" >"$tmp/held"
-    tr '\0' '\n' <"$tmp/unmatched" | report_unmatched excludeDatabases database "$tmp/held" >>"$tmp/warnings"
+  printf '%s\n' "$@" >"$tmp/held"
+  tr '\0' '\n' <"$tmp/unmatched" | report_unmatched excludeDatabases database "$tmp/held" >>"$tmp/warnings"
   }
 postgres/session.sh: |
   . "${0%/*}/../shared/one-server.sh"
@@ -5999,43 +5999,43 @@ postgres/session.sh: |
   run_psql() { PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@"; } # DATABASE [OPTION...]
 
   choose_server() { # DATABASE
-    local database=$1 answer
-    for _ in {1..30}; do
-      answer=$(run_psql "$database" -c "SET search_path = pg_catalog; SELECT $IDENTITY, pg_is_in_recovery()") || return
-      if [[ $answer != *'|t' ]]; then break; fi
-    done
-    echo "$answer" >"$SERVER_FILE"
+  local database=$1 answer
+  for _ in {1..30}; do
+  answer=$(run_psql "$database" -c "SET search_path = pg_catalog; SELECT $IDENTITY, pg_is_in_recovery()") || return
+  if [[ $answer != *'|t' ]]; then break; fi
+  done
+  echo "$answer" >"$SERVER_FILE"
   }
 
   psql_missed() { # STATUS ERRORS
-    local status=$1 errors=$2
-    case $status:$errors in
-      1:*minutehand_other_server*) touch "$tmp/balanced" ;;
-      '2:psql: error: '*'database "minutehand_new_'*'does not exist'*) touch "$tmp/balanced" ;;
-      *) return 1 ;;
-    esac
+  local status=$1 errors=$2
+  case $status:$errors in
+  1:*minutehand_other_server*) touch "$tmp/balanced" ;;
+  '2:psql: error: '*'database "minutehand_new_'*'does not exist'*) touch "$tmp/balanced" ;;
+  *) return 1 ;;
+  esac
   }
 
   sql() { # DATABASE [OPTION...]
-    local database=$1 identity
-    if [ ! -s "$SERVER_FILE" ]; then choose_server "$database" || return; fi
-    IFS='|' read -r identity _ <"$SERVER_FILE"
-    until_reached psql_missed run_psql "$@" -c "
-      SET statement_timeout = 0; SET lock_timeout = '$LOCK_TIMEOUT'; SET search_path = pg_catalog;
-      SELECT 1 WHERE (CASE $IDENTITY WHEN '$identity' THEN 'false' ELSE 'minutehand_other_server' END)::boolean;
-      SET default_transaction_read_only = off; SET idle_in_transaction_session_timeout = 0;
-      SET standard_conforming_strings = on; SET client_min_messages = warning;
-      SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
+  local database=$1 identity
+  if [ ! -s "$SERVER_FILE" ]; then choose_server "$database" || return; fi
+  IFS='|' read -r identity _ <"$SERVER_FILE"
+  until_reached psql_missed run_psql "$@" -c "
+  SET statement_timeout = 0; SET lock_timeout = '$LOCK_TIMEOUT'; SET search_path = pg_catalog;
+  SELECT 1 WHERE (CASE $IDENTITY WHEN '$identity' THEN 'false' ELSE 'minutehand_other_server' END)::boolean;
+  SET default_transaction_read_only = off; SET idle_in_transaction_session_timeout = 0;
+  SET standard_conforming_strings = on; SET client_min_messages = warning;
+  SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
   }
 
   stoppable_pg_dump() { # OPTION...
-    local status=0
-    (
-      echo $BASHPID >"$tmp/dump-process"
-      exec pg_dump -w "$@"
-    ) || status=$?
-    : >"$tmp/dump-process"
-    return $status
+  local status=0
+  (
+  echo $BASHPID >"$tmp/dump-process"
+  exec pg_dump -w "$@"
+  ) || status=$?
+  : >"$tmp/dump-process"
+  return $status
   }
 
   stop_pg_dump() { kill "$(<"$tmp/dump-process")" 2>/dev/null || true; }
@@ -6043,112 +6043,112 @@ postgres/session.sh: |
   pg_dump_missed() { [[ $2 = *'SET TRANSACTION SNAPSHOT'* ]]; } # STATUS ERRORS
 
   dump_snapshot() ( # DATABASE OPTION...
-    local database=$1 snapshot
-    rm -f "$tmp/snapshot"
-    mkfifo "$tmp/snapshot"
-    exec 8> >({ echo 'BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT pg_export_snapshot();' && cat; } |
-      sql "$database" >"$tmp/snapshot")
-    read -r snapshot <"$tmp/snapshot" || exit
-    until_reached pg_dump_missed stoppable_pg_dump --snapshot="$snapshot" -d "$@"
+  local database=$1 snapshot
+  rm -f "$tmp/snapshot"
+  mkfifo "$tmp/snapshot"
+  exec 8> >({ echo 'BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT pg_export_snapshot();' && cat; } |
+  sql "$database" >"$tmp/snapshot")
+  read -r snapshot <"$tmp/snapshot" || exit
+  until_reached pg_dump_missed stoppable_pg_dump --snapshot="$snapshot" -d "$@"
   )
 
   run_pg_dump() { # DATABASE OPTION...
-    local database=$1 status=0
-    dump_snapshot "$@" 2>"$tmp/dump-errors" || status=$?
-    if [ $status = "$NOT_REACHED" ] || grep -q 'too many connections' "$tmp/dump-errors"; then
-      sql "$database" </dev/null || return
-      if [ ! -e "$tmp/balanced" ]; then
-        touch "$tmp/unconfirmed"
-        stoppable_pg_dump -d "$@"
-        return
-      fi
-    fi
-    cat "$tmp/dump-errors" >&2
-    return $status
+  local database=$1 status=0
+  dump_snapshot "$@" 2>"$tmp/dump-errors" || status=$?
+  if [ $status = "$NOT_REACHED" ] || grep -q 'too many connections' "$tmp/dump-errors"; then
+  sql "$database" </dev/null || return
+  if [ ! -e "$tmp/balanced" ]; then
+  touch "$tmp/unconfirmed"
+  stoppable_pg_dump -d "$@"
+  return
+  fi
+  fi
+  cat "$tmp/dump-errors" >&2
+  return $status
   }
 postgres/size.sh: |
   
   measure_database() {
-    sql "$PGDATABASE" <<'SQL'
+  sql "$PGDATABASE" <<'SQL'
   DO $do$
   DECLARE
-    t record; part record;
-    share float8; live float8; widths float8[]; raw float8; bytes float8;
-    sort float8 = 0; sizes jsonb = '{}';
+  t record; part record;
+  share float8; live float8; widths float8[]; raw float8; bytes float8;
+  sort float8 = 0; sizes jsonb = '{}';
   BEGIN
-    FOR t IN
-      SELECT oid, reltablespace, pg_table_size(oid) AS stored, pg_relation_size(oid) AS heap,
-        relispopulated AND has_table_privilege(oid, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE')
-          AND pg_total_relation_size(oid) > 1e6 AS sampled,
-        coalesce(substring(reloptions::text, 'fillfactor=([0-9]+)')::int, 100) / 100.0 AS fill
-      FROM pg_class
-      WHERE relkind IN ('r', 'm') AND relpersistence <> 't' AND NOT relisshared
-        AND (relpersistence = 'p' OR NOT pg_is_in_recovery())
-    LOOP
-      live = NULL;
-      bytes = t.stored;
-      IF t.sampled THEN
-        share = least(1, 16e6 / (t.heap + 1));
-        EXECUTE format('SELECT count(*) / $1, ARRAY[%s]::float8[] FROM ONLY %s TABLESAMPLE SYSTEM ($1 * 100)', (
-          SELECT string_agg(
-            CASE WHEN attisdropped THEN '0' ELSE format('avg(coalesce(pg_column_size(%I), 0))', attname) END,
-            ', ' ORDER BY attnum)
-          FROM pg_attribute WHERE attrelid = t.oid AND attnum > 0
-        ), t.oid::regclass) INTO live, widths USING share;
-        raw = live * (28 + (SELECT coalesce(sum(w), 0) FROM unnest(widths) w)) / t.fill;
-        bytes = greatest(raw, least(t.stored, raw * 1.2));
-      END IF;
-      -- The table, and then each of its indexes.
-      FOR part IN
-        SELECT t.reltablespace AS place, bytes AS size, 0 AS sorted
-        UNION ALL SELECT reltablespace, size, CASE WHEN indpred IS NULL THEN entries ELSE least(entries, size) END
-        FROM pg_index JOIN pg_class c ON c.oid = indexrelid JOIN pg_am a ON a.oid = relam,
-          pg_relation_size(indexrelid) stored,
-          LATERAL (
-            SELECT live * (12 + 8 * ceil(sum(coalesce(widths[k], 32)) / 8))
-            FROM unnest(indkey::int2[]) k HAVING amname = 'btree'
-            UNION ALL SELECT NULL WHERE amname <> 'btree') e(entries),
-          LATERAL (SELECT least(stored, coalesce(entries * 1.15, stored * 2 * bytes / (t.stored + 1)))) s(size)
-        WHERE indrelid = t.oid
-      LOOP
-        SELECT jsonb_set(sizes, ARRAY[spcname::text],
-          to_jsonb(coalesce((sizes->>spcname)::bigint, 0) + coalesce(part.size, 0)::bigint)) INTO sizes
-        FROM pg_tablespace s, pg_database
-        WHERE datname = current_database() AND s.oid = coalesce(nullif(part.place, 0), dattablespace);
-        IF part.sorted > 1e6 THEN sort = greatest(sort, part.sorted); END IF;
-      END LOOP;
-    END LOOP;
-    PERFORM set_config('minutehand.size', jsonb_build_object('tablespaces', sizes, 'sort', sort::bigint)::text, false);
+  FOR t IN
+  SELECT oid, reltablespace, pg_table_size(oid) AS stored, pg_relation_size(oid) AS heap,
+  relispopulated AND has_table_privilege(oid, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE')
+  AND pg_total_relation_size(oid) > 1e6 AS sampled,
+  coalesce(substring(reloptions::text, 'fillfactor=([0-9]+)')::int, 100) / 100.0 AS fill
+  FROM pg_class
+  WHERE relkind IN ('r', 'm') AND relpersistence <> 't' AND NOT relisshared
+  AND (relpersistence = 'p' OR NOT pg_is_in_recovery())
+  LOOP
+  live = NULL;
+  bytes = t.stored;
+  IF t.sampled THEN
+  share = least(1, 16e6 / (t.heap + 1));
+  EXECUTE format('SELECT count(*) / $1, ARRAY[%s]::float8[] FROM ONLY %s TABLESAMPLE SYSTEM ($1 * 100)', (
+  SELECT string_agg(
+  CASE WHEN attisdropped THEN '0' ELSE format('avg(coalesce(pg_column_size(%I), 0))', attname) END,
+  ', ' ORDER BY attnum)
+  FROM pg_attribute WHERE attrelid = t.oid AND attnum > 0
+  ), t.oid::regclass) INTO live, widths USING share;
+  raw = live * (28 + (SELECT coalesce(sum(w), 0) FROM unnest(widths) w)) / t.fill;
+  bytes = greatest(raw, least(t.stored, raw * 1.2));
+  END IF;
+  -- The table, and then each of its indexes.
+  FOR part IN
+  SELECT t.reltablespace AS place, bytes AS size, 0 AS sorted
+  UNION ALL SELECT reltablespace, size, CASE WHEN indpred IS NULL THEN entries ELSE least(entries, size) END
+  FROM pg_index JOIN pg_class c ON c.oid = indexrelid JOIN pg_am a ON a.oid = relam,
+  pg_relation_size(indexrelid) stored,
+  LATERAL (
+  SELECT live * (12 + 8 * ceil(sum(coalesce(widths[k], 32)) / 8))
+  FROM unnest(indkey::int2[]) k HAVING amname = 'btree'
+  UNION ALL SELECT NULL WHERE amname <> 'btree') e(entries),
+  LATERAL (SELECT least(stored, coalesce(entries * 1.15, stored * 2 * bytes / (t.stored + 1)))) s(size)
+  WHERE indrelid = t.oid
+  LOOP
+  SELECT jsonb_set(sizes, ARRAY[spcname::text],
+  to_jsonb(coalesce((sizes->>spcname)::bigint, 0) + coalesce(part.size, 0)::bigint)) INTO sizes
+  FROM pg_tablespace s, pg_database
+  WHERE datname = current_database() AND s.oid = coalesce(nullif(part.place, 0), dattablespace);
+  IF part.sorted > 1e6 THEN sort = greatest(sort, part.sorted); END IF;
+  END LOOP;
+  END LOOP;
+  PERFORM set_config('minutehand.size', jsonb_build_object('tablespaces', sizes, 'sort', sort::bigint)::text, false);
   END $do$;
   SHOW minutehand.size;
   SQL
   }
 
   report_size() { # SIZE
-    local size=$1
-    grep -oE ': [0-9]+' <<<"$size" | awk '{ sum += $2 } END { printf "%.0f\n", sum }' >data-bytes
-    { needed_space_sql && echo "SELECT 'note: A restore needs ' || :'needs' || ' on the server.'"; } |
-      sql "$PGDATABASE" -v size="$size" -v logged=true -v reuse=false >>"$tmp/warnings" || true
+  local size=$1
+  grep -oE ': [0-9]+' <<<"$size" | awk '{ sum += $2 } END { printf "%.0f\n", sum }' >data-bytes
+  { needed_space_sql && echo "SELECT 'note: A restore needs ' || :'needs' || ' on the server.'"; } |
+  sql "$PGDATABASE" -v size="$size" -v logged=true -v reuse=false >>"$tmp/warnings" || true
   }
 
   report_size_on_disk() {
-    sql "$PGDATABASE" <<<'SELECT pg_database_size(current_database())' >data-bytes || rm data-bytes
+  sql "$PGDATABASE" <<<'SELECT pg_database_size(current_database())' >data-bytes || rm data-bytes
   }
 postgres/source.sh: |
   . "${0%/*}/../postgres/compression.sh"
 
   read_dump() {
-    require_readable_compression dump
-    list_entries dump >"$tmp/all"
-    read_properties dump >"$tmp/properties"
-    dump_encoding=$(archive_sql dump </dev/null | sed -nE "s/^SET client_encoding = '(.*)';$/\1/p")
-    dump_client=$(dumped_version by dump)
-    if [ -s roles ]; then cat roles; else echo '{}'; fi >"$tmp/record"
+  require_readable_compression dump
+  list_entries dump >"$tmp/all"
+  read_properties dump >"$tmp/properties"
+  dump_encoding=$(archive_sql dump </dev/null | sed -nE "s/^SET client_encoding = '(.*)';$/\1/p")
+  dump_client=$(dumped_version by dump)
+  if [ -s roles ]; then cat roles; else echo '{}'; fi >"$tmp/record"
   }
 
   read_record() { # DATABASE PATH, such as standby,current
-    local database=$1 path=$2
-    sql "$database" -v tmp="$tmp" -v path="{$path}" <<'SQL'
+  local database=$1 path=$2
+  sql "$database" -v tmp="$tmp" -v path="{$path}" <<'SQL'
   \set record `cat :'tmp'/record`
   SELECT :'record'::jsonb #>> :'path'
   SQL
@@ -6156,162 +6156,162 @@ postgres/source.sh: |
 postgres/space.sh: |
   
   needed_space_sql() {
-    log_settings_sql
-    log_keepers_sql
-    log_size_sql
-    total_need_sql
+  log_settings_sql
+  log_keepers_sql
+  log_size_sql
+  total_need_sql
   }
 
   log_settings_sql() {
-    cat <<'SQL'
+  cat <<'SQL'
   SELECT pg_size_bytes(current_setting('wal_segment_size')) AS segment,
-    pg_size_bytes(current_setting('max_wal_size')) AS cycle,
-    pg_size_bytes(current_setting('wal_keep_size')) AS keep,
-    pg_size_bytes(current_setting('max_slot_wal_keep_size')) AS slot_keep,
-    CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - '0/0' AS lsn,
-    (SELECT sum(value::numeric) FROM jsonb_each_text(:'size'::jsonb->'tablespaces')) AS data,
-    (:'size'::jsonb->>'sort')::numeric AS sort,
-    has_function_privilege('pg_ls_waldir()', 'EXECUTE') AND NOT pg_is_in_recovery() AS listable \gset
+  pg_size_bytes(current_setting('max_wal_size')) AS cycle,
+  pg_size_bytes(current_setting('wal_keep_size')) AS keep,
+  pg_size_bytes(current_setting('max_slot_wal_keep_size')) AS slot_keep,
+  CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - '0/0' AS lsn,
+  (SELECT sum(value::numeric) FROM jsonb_each_text(:'size'::jsonb->'tablespaces')) AS data,
+  (:'size'::jsonb->>'sort')::numeric AS sort,
+  has_function_privilege('pg_ls_waldir()', 'EXECUTE') AND NOT pg_is_in_recovery() AS listable \gset
   SQL
   }
 
   log_keepers_sql() {
-    cat <<'SQL'
+  cat <<'SQL'
   SELECT coalesce(min(slot_name::text), '') AS slot FROM pg_replication_slots
   WHERE restart_lsn IS NOT NULL AND (NOT active OR slot_type = 'logical') \gset
 
   SELECT archiving AND (failing OR backlog > 8 * :segment::numeric OR NOT EXISTS (
-      SELECT FROM pg_settings WHERE name IN ('archive_command', 'archive_library') AND setting <> '')) AS stuck,
-    backlog
+  SELECT FROM pg_settings WHERE name IN ('archive_command', 'archive_library') AND setting <> '')) AS stuck,
+  backlog
   FROM pg_stat_archiver,
-    LATERAL (SELECT current_setting('archive_mode') <> 'off' AND NOT pg_is_in_recovery(),
-      last_failed_time > coalesce(last_archived_time, '-infinity') IS TRUE) a(archiving, failing),
-    regexp_match(CASE WHEN failing THEN last_failed_wal ELSE last_archived_wal END, '^\w{8}(\w{8})(\w{8})$') file,
-    coalesce(:lsn - ('x' || file[1])::bit(32)::bigint * 4294967296 - ('x' || file[2])::bit(32)::bigint * :segment, 0) b,
-    LATERAL (SELECT CASE WHEN archiving THEN b ELSE 0 END) c(backlog) \gset
+  LATERAL (SELECT current_setting('archive_mode') <> 'off' AND NOT pg_is_in_recovery(),
+  last_failed_time > coalesce(last_archived_time, '-infinity') IS TRUE) a(archiving, failing),
+  regexp_match(CASE WHEN failing THEN last_failed_wal ELSE last_archived_wal END, '^\w{8}(\w{8})(\w{8})$') file,
+  coalesce(:lsn - ('x' || file[1])::bit(32)::bigint * 4294967296 - ('x' || file[2])::bit(32)::bigint * :segment, 0) b,
+  LATERAL (SELECT CASE WHEN archiving THEN b ELSE 0 END) c(backlog) \gset
   SQL
   }
 
   log_size_sql() {
-    cat <<'SQL'
+  cat <<'SQL'
   \if :listable
-    SELECT sum(size) AS wal, coalesce(sum(size) FILTER (WHERE name > pg_walfile_name(pg_current_wal_lsn())), 0) AS spare
-    FROM pg_ls_waldir() WHERE name ~ '^\w{24}$' \gset
+  SELECT sum(size) AS wal, coalesce(sum(size) FILTER (WHERE name > pg_walfile_name(pg_current_wal_lsn())), 0) AS spare
+  FROM pg_ls_waldir() WHERE name ~ '^\w{24}$' \gset
   \else
-    SELECT live + spare AS wal, spare
-    FROM pg_control_checkpoint(),
-      least(:lsn - :backlog, redo_lsn - '0/0', checkpoint_lsn - '0/0' - :keep,
-        (SELECT min(restart_lsn) - '0/0' FROM pg_replication_slots)) oldest,
-      LATERAL (SELECT (div(:lsn, :segment) + 1 - greatest(1, div(oldest, :segment))) * :segment) l(live),
-      greatest(0, least(:lsn - live,
-        least(:cycle, greatest(pg_size_bytes(current_setting('min_wal_size')), 2.0 * :data))
-          - (:lsn - (redo_lsn - '0/0')))) spare \gset
+  SELECT live + spare AS wal, spare
+  FROM pg_control_checkpoint(),
+  least(:lsn - :backlog, redo_lsn - '0/0', checkpoint_lsn - '0/0' - :keep,
+  (SELECT min(restart_lsn) - '0/0' FROM pg_replication_slots)) oldest,
+  LATERAL (SELECT (div(:lsn, :segment) + 1 - greatest(1, div(oldest, :segment))) * :segment) l(live),
+  greatest(0, least(:lsn - live,
+  least(:cycle, greatest(pg_size_bytes(current_setting('min_wal_size')), 2.0 * :data))
+  - (:lsn - (redo_lsn - '0/0')))) spare \gset
   \endif
   SQL
   }
 
   total_need_sql() {
-    cat <<'SQL'
+  cat <<'SQL'
   SELECT log, log + :data + :sort AS need,
-    format('about %s of free space (%s of data, %s%s of write-ahead log%s)',
-      pg_size_pretty(ceil(log + :data + :sort)), pg_size_pretty(:data::bigint),
-      pg_size_pretty(nullif(:sort::bigint, 0)) || ' of temporary files, ',
-      pg_size_pretty(ceil(log)), ', which ' || keeper || ' keeps') AS needs
+  format('about %s of free space (%s of data, %s%s of write-ahead log%s)',
+  pg_size_pretty(ceil(log + :data + :sort)), pg_size_pretty(:data::bigint),
+  pg_size_pretty(nullif(:sort::bigint, 0)) || ' of temporary files, ',
+  pg_size_pretty(ceil(log)), ', which ' || keeper || ' keeps') AS needs
   FROM (SELECT
-      CASE WHEN :'stuck' THEN 'a failing or slow archiver'
-        WHEN :'slot' <> '' AND :slot_keep < 0 THEN 'replication slot ' || :'slot' END,
-      :segment + :logged::int * :data * CASE
-        WHEN :data > :cycle / 2 AND 'on' IN (current_setting('data_checksums'), current_setting('wal_log_hints')) THEN 2
-        ELSE 1.05 END,
-      :cycle * 1.25 + 2 * :segment::numeric + greatest(:keep, CASE WHEN :'slot' <> '' THEN :slot_keep END)
-    ) w(keeper, written, most),
-    LATERAL (SELECT greatest(0, least(written - :spare * :reuse::int,
-      CASE WHEN keeper IS NULL THEN greatest(most - :wal * :reuse::int, :segment) END))) l(log) \gset
+  CASE WHEN :'stuck' THEN 'a failing or slow archiver'
+  WHEN :'slot' <> '' AND :slot_keep < 0 THEN 'replication slot ' || :'slot' END,
+  :segment + :logged::int * :data * CASE
+  WHEN :data > :cycle / 2 AND 'on' IN (current_setting('data_checksums'), current_setting('wal_log_hints')) THEN 2
+  ELSE 1.05 END,
+  :cycle * 1.25 + 2 * :segment::numeric + greatest(:keep, CASE WHEN :'slot' <> '' THEN :slot_keep END)
+  ) w(keeper, written, most),
+  LATERAL (SELECT greatest(0, least(written - :spare * :reuse::int,
+  CASE WHEN keeper IS NULL THEN greatest(most - :wal * :reuse::int, :segment) END))) l(log) \gset
   SQL
   }
 postgres/standby.sh: |
   
   probe_standby() { # POSITION (empty at first) LONGEST_WAIT
-    local position=$1 wait=$2
-    sql "$PGDATABASE" -v target="$position" -v wait="$wait" <<'SQL'
+  local position=$1 wait=$2
+  sql "$PGDATABASE" -v target="$position" -v wait="$wait" <<'SQL'
   SET TimeZone = 'UTC';
   SET IntervalStyle = postgres;
   SELECT coalesce(min(pid), 0) AS pid,
-    coalesce(pg_last_xact_replay_timestamp(), '-infinity')::text AS before,
-    coalesce(nullif(:'target', '')::pg_lsn, greatest(pg_last_wal_receive_lsn(), min(latest_end_lsn)), '0/0') AS target
+  coalesce(pg_last_xact_replay_timestamp(), '-infinity')::text AS before,
+  coalesce(nullif(:'target', '')::pg_lsn, greatest(pg_last_wal_receive_lsn(), min(latest_end_lsn)), '0/0') AS target
   FROM pg_stat_wal_receiver \gset
   SELECT pg_sleep(1) \g /dev/null
 
   SELECT CASE WHEN receiving THEN :'target' END, patience, problem,
-    to_char(last, 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
-    date_trunc('second', greatest(now() - last, '0')),
-    to_char(now(), 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
-    CASE WHEN problem IS NULL THEN 0 ELSE greatest(0, extract(epoch FROM now() - last))::bigint END
+  to_char(last, 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
+  date_trunc('second', greatest(now() - last, '0')),
+  to_char(now(), 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
+  CASE WHEN problem IS NULL THEN 0 ELSE greatest(0, extract(epoch FROM now() - last))::bigint END
   FROM (
-    SELECT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE pid = :pid AND coalesce(status, 'streaming') = 'streaming'),
-      coalesce(pg_last_xact_replay_timestamp(), checkpoint_time),
-      :'target'::pg_lsn - pg_last_wal_replay_lsn(),
-      (SELECT setting::int / 1000 FROM pg_settings WHERE name = 'recovery_min_apply_delay')
-    FROM pg_control_checkpoint()
+  SELECT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE pid = :pid AND coalesce(status, 'streaming') = 'streaming'),
+  coalesce(pg_last_xact_replay_timestamp(), checkpoint_time),
+  :'target'::pg_lsn - pg_last_wal_replay_lsn(),
+  (SELECT setting::int / 1000 FROM pg_settings WHERE name = 'recovery_min_apply_delay')
+  FROM pg_control_checkpoint()
   ) s(receiving, last, behind, delay)
   LEFT JOIN LATERAL (SELECT patience, problem FROM (VALUES
-    (1, pg_is_wal_replay_paused(), 0, 'has paused its replay'),
-    (2, NOT receiving, least(:wait, 10), 'is not receiving from its primary'),
-    (3, behind > 0 AND delay > :wait, 0, 'delays its replay by recovery_min_apply_delay'),
-    (4, behind > 0, :wait, format('has %s of log left to replay', pg_size_pretty(behind))),
-    (5, pg_last_xact_replay_timestamp() > :'before' AND last < now() - make_interval(secs => greatest(:wait, 5)),
-      :wait, 'receives its log late')
+  (1, pg_is_wal_replay_paused(), 0, 'has paused its replay'),
+  (2, NOT receiving, least(:wait, 10), 'is not receiving from its primary'),
+  (3, behind > 0 AND delay > :wait, 0, 'delays its replay by recovery_min_apply_delay'),
+  (4, behind > 0, :wait, format('has %s of log left to replay', pg_size_pretty(behind))),
+  (5, pg_last_xact_replay_timestamp() > :'before' AND last < now() - make_interval(secs => greatest(:wait, 5)),
+  :wait, 'receives its log late')
   ) p(rank, applies, patience, problem) WHERE applies ORDER BY rank LIMIT 1) p ON true;
   SQL
   }
 
   wait_for_standby() {
-    local wait=${STANDBY_WAIT_SECONDS:-60} row position='' patience problem last age checked lag
-    local advice='Repair it, or back up from the primary.'
-    if [[ ! $wait =~ ^[0-9]+$ ]]; then fail "STANDBY_WAIT_SECONDS is \"$wait\". Set it to a number of seconds."; fi
-    SECONDS=0
-    while true; do
-      row=$(probe_standby "$position" "$wait")
-      IFS='|' read -r position patience problem last age checked lag <<<"$row"
-      if ((SECONDS >= ${patience:-0})); then break; fi
-    done
-    record lagSeconds "$lag"
-    if [ -n "$problem" ]; then
-      record stale "The standby $problem, so the backup may lack everything after $last ($age ago). $advice"
-      note "The backup is from a standby that was behind. Its data is from $last, $age before the backup."
-      echo "{\"dataTime\": \"$last\", \"lastTransaction\": \"$last\", \"current\": false}"
-    else
-      note "The backup is from a standby that was up to date at $checked. It had last replayed a change from $last."
-      echo "{\"dataTime\": \"$checked\", \"lastTransaction\": \"$last\", \"current\": true}"
-    fi
+  local wait=${STANDBY_WAIT_SECONDS:-60} row position='' patience problem last age checked lag
+  local advice='Repair it, or back up from the primary.'
+  if [[ ! $wait =~ ^[0-9]+$ ]]; then fail "STANDBY_WAIT_SECONDS is \"$wait\". Set it to a number of seconds."; fi
+  SECONDS=0
+  while true; do
+  row=$(probe_standby "$position" "$wait")
+  IFS='|' read -r position patience problem last age checked lag <<<"$row"
+  if ((SECONDS >= ${patience:-0})); then break; fi
+  done
+  record lagSeconds "$lag"
+  if [ -n "$problem" ]; then
+  record stale "The standby $problem, so the backup may lack everything after $last ($age ago). $advice"
+  note "The backup is from a standby that was behind. Its data is from $last, $age before the backup."
+  echo "{\"dataTime\": \"$last\", \"lastTransaction\": \"$last\", \"current\": false}"
+  else
+  note "The backup is from a standby that was up to date at $checked. It had last replayed a change from $last."
+  echo "{\"dataTime\": \"$checked\", \"lastTransaction\": \"$last\", \"current\": true}"
+  fi
   }
 
   report_unlogged_tables() { # NAME of the database
-    local name=$1 tables
-    local advice='Back up from the primary, make them logged, or list them in minutehand.dev/parameter.excludeRows.'
-    tables=$(unlogged_without_rows "$tmp/chosen")
-    if [ -n "$tables" ]; then
-      record missing "A standby has no rows of unlogged tables, so a restore of $name empties: $tables. $advice"
-    fi
+  local name=$1 tables
+  local advice='Back up from the primary, make them logged, or list them in minutehand.dev/parameter.excludeRows.'
+  tables=$(unlogged_without_rows "$tmp/chosen")
+  if [ -n "$tables" ]; then
+  record missing "A standby has no rows of unlogged tables, so a restore of $name empties: $tables. $advice"
+  fi
   }
 postgres/step.sh: |
   . "${0%/*}/../shared/fail.sh"
   failure_writer=save_failure
 
   start_step() { # STEP
-    shopt -s inherit_errexit
-    export LC_ALL=C PGCONNECT_TIMEOUT=${PGCONNECT_TIMEOUT:-30} PGAPPNAME=minutehand
-    step=$1
-    outcome=''
-    exec 3>&2
-    tmp=$(mktemp -d "$PWD/tmp.XXXXXX")
-    use_directory "$tmp"
+  shopt -s inherit_errexit
+  export LC_ALL=C PGCONNECT_TIMEOUT=${PGCONNECT_TIMEOUT:-30} PGAPPNAME=minutehand
+  step=$1
+  outcome=''
+  exec 3>&2
+  tmp=$(mktemp -d "$PWD/tmp.XXXXXX")
+  use_directory "$tmp"
   }
 
   use_directory() { # DIRECTORY
-    tmp=$1
-    : >>"$tmp/warnings"
-    exec 2>>"$tmp/errors"
+  tmp=$1
+  : >>"$tmp/warnings"
+  exec 2>>"$tmp/errors"
   }
 
   configured_mode() { echo "${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}"; }
@@ -6324,34 +6324,34 @@ postgres/step.sh: |
   save_failure() { echo "$1" >"$tmp/failure"; } # TEXT
 
   forget_errors() {
-    cat "$tmp/errors" >&3
-    : >"$tmp/errors"
+  cat "$tmp/errors" >&3
+  : >"$tmp/errors"
   }
 
   enumerate() {
-    awk '
-      !omitted && (NR == 1 || length(text $0) < 150) { text = text (NR > 1 ? ", " : "") $0; next }
-      { omitted++ }
-      END { if (NR) print text (omitted ? " and " omitted " more" : "") }'
+  awk '
+  !omitted && (NR == 1 || length(text $0) < 150) { text = text (NR > 1 ? ", " : "") $0; next }
+  { omitted++ }
+  END { if (NR) print text (omitted ? " and " omitted " more" : "") }'
   }
 
   write_failure() { # ENDING
-    local ending=$1 length=200
-    if ((${#ending} <= 390)); then length=$((590 - ${#ending})); fi
-    echo "$(head -c $length "$tmp/failure")$ending" >"$log"
+  local ending=$1 length=200
+  if ((${#ending} <= 390)); then length=$((590 - ${#ending})); fi
+  echo "$(head -c $length "$tmp/failure")$ending" >"$log"
   }
 
   on_exit() { # [COMMAND]
-    local status=$?
-    set +e
-    if [ $status != 0 ]; then
-      if [ ! -s "$tmp/failure" ]; then cause >"$tmp/failure"; fi
-      write_failure "${outcome:+ $outcome}"
-    fi
-    forget_errors
-    "$@" 2>&3
-    if [ $status != 0 ]; then cat "$log" >&3; fi
-    rm -rf "$tmp"
+  local status=$?
+  set +e
+  if [ $status != 0 ]; then
+  if [ ! -s "$tmp/failure" ]; then cause >"$tmp/failure"; fi
+  write_failure "${outcome:+ $outcome}"
+  fi
+  forget_errors
+  "$@" 2>&3
+  if [ $status != 0 ]; then cat "$log" >&3; fi
+  rm -rf "$tmp"
   }
 
   succeed() { cut -c-500 "$tmp/warnings" | awk '(size += length($0) + 1) <= 4096' | tee "$log"; }
@@ -6364,43 +6364,43 @@ postgres/swap.sh: |
   has_swaps() { [ -n "$swap_sql" ]; }
 
   add_to_swap() { # UNDO
-    local copy=$1 answer old new name
-    answer=$(sql "$admin_db" -v db="$target" <<<"SELECT (SELECT oid FROM pg_database WHERE datname = :'db'),
-      (SELECT oid FROM pg_database WHERE datname = '$scratch'), quote_ident(:'db')")
-    IFS='|' read -r old new _ <<<"$answer"
-    name=${answer#*|*|}
-    if $target_exists; then
-      swap_sql+="ALTER DATABASE $name RENAME TO $copy;"
-      swap_oids+=${swap_oids:+,}$old
-    fi
-    swap_sql+="ALTER DATABASE $scratch RENAME TO $name;"
-    swap_oids+=${swap_oids:+,}$new
-    is_swapped="EXISTS (SELECT FROM pg_database WHERE oid = $new AND datname <> '$scratch')"
-    if [[ -z $swap_db || $swap_db = "$target" ]]; then swap_db=$admin_db; fi
+  local copy=$1 answer old new name
+  answer=$(sql "$admin_db" -v db="$target" <<<"SELECT (SELECT oid FROM pg_database WHERE datname = :'db'),
+  (SELECT oid FROM pg_database WHERE datname = '$scratch'), quote_ident(:'db')")
+  IFS='|' read -r old new _ <<<"$answer"
+  name=${answer#*|*|}
+  if $target_exists; then
+  swap_sql+="ALTER DATABASE $name RENAME TO $copy;"
+  swap_oids+=${swap_oids:+,}$old
+  fi
+  swap_sql+="ALTER DATABASE $scratch RENAME TO $name;"
+  swap_oids+=${swap_oids:+,}$new
+  is_swapped="EXISTS (SELECT FROM pg_database WHERE oid = $new AND datname <> '$scratch')"
+  if [[ -z $swap_db || $swap_db = "$target" ]]; then swap_db=$admin_db; fi
   }
 
   swap_status() { sql "$swap_db" <<<"SELECT CASE WHEN $is_swapped THEN 'committed' ELSE 'aborted' END"; }
 
   swap_databases() {
-    local renaming disconnecting status=0
-    sql "$swap_db" <<<"BEGIN; $swap_sql COMMIT;" &
-    renaming=$!
-    disconnect_clients_sql "$renaming" "{$swap_oids}" 2>/dev/null | sql "$swap_db" >/dev/null 2>&3 &
-    disconnecting=$!
-    wait "$renaming" || status=$?
-    wait "$disconnecting" || true
-    if [ $status != 0 ]; then exit 1; fi
+  local renaming disconnecting status=0
+  sql "$swap_db" <<<"BEGIN; $swap_sql COMMIT;" &
+  renaming=$!
+  disconnect_clients_sql "$renaming" "{$swap_oids}" 2>/dev/null | sql "$swap_db" >/dev/null 2>&3 &
+  disconnecting=$!
+  wait "$renaming" || status=$?
+  wait "$disconnecting" || true
+  if [ $status != 0 ]; then exit 1; fi
   }
 
   disconnect_clients_sql() { # PROCESS OIDS of the databases
-    local process=$1 oids=$2
-    while kill -0 "$process"; do
-      printf '%s\n' '\set ON_ERROR_STOP off'
-      echo "SELECT format('SELECT pg_terminate_backend(%s)', pid) FROM pg_stat_activity
-        WHERE datid = ANY('$oids') AND datid IN (
-          SELECT objid FROM pg_locks WHERE classid = 'pg_database'::regclass AND mode = 'AccessExclusiveLock') \gexec"
-      sleep 0.05
-    done
+  local process=$1 oids=$2
+  while kill -0 "$process"; do
+  printf '%s\n' '\set ON_ERROR_STOP off'
+  echo "SELECT format('SELECT pg_terminate_backend(%s)', pid) FROM pg_stat_activity
+  WHERE datid = ANY('$oids') AND datid IN (
+  SELECT objid FROM pg_locks WHERE classid = 'pg_database'::regclass AND mode = 'AccessExclusiveLock') \gexec"
+  sleep 0.05
+  done
   }
 postgres/tar.sh: |
   . "${0%/*}/../shared/drain.sh"
@@ -6409,35 +6409,35 @@ postgres/tar.sh: |
   TAR_RECORD=10240
 
   move_into_tar() { # ARCHIVE DIRECTORY...
-    local archive=$1 directory file
-    shift
-    : >"$archive"
-    for directory; do
-      append_header "$archive" "$directory/"
-      for file in "$directory"/*; do
-        append_header "$archive" "$file"
-        drain "$file" >>"$archive"
-        truncate -s "$(round_up "$archive" $TAR_BLOCK)" "$archive"
-      done
-      rmdir "$directory"
-    done
-    head -c $((2 * TAR_BLOCK)) /dev/zero >>"$archive"
-    truncate -s "$(round_up "$archive" $TAR_RECORD)" "$archive"
-    if [ "$(tar -tf "$archive")" != "$(<"$tmp/headers")" ]; then
-      fail 'The tar of this image cannot pack the databases. Use an image with GNU tar or BusyBox.'
-    fi
+  local archive=$1 directory file
+  shift
+  : >"$archive"
+  for directory; do
+  append_header "$archive" "$directory/"
+  for file in "$directory"/*; do
+  append_header "$archive" "$file"
+  drain "$file" >>"$archive"
+  truncate -s "$(round_up "$archive" $TAR_BLOCK)" "$archive"
+  done
+  rmdir "$directory"
+  done
+  head -c $((2 * TAR_BLOCK)) /dev/zero >>"$archive"
+  truncate -s "$(round_up "$archive" $TAR_RECORD)" "$archive"
+  if [ "$(tar -tf "$archive")" != "$(<"$tmp/headers")" ]; then
+  fail 'The tar of this image cannot pack the databases. Use an image with GNU tar or BusyBox.'
+  fi
   }
 
   append_header() { # ARCHIVE PATH
-    local archive=$1 path=$2
-    { TAR_OPTIONS=--format=gnu tar -cf - "$path" 2>/dev/null || true; } | head -c $TAR_BLOCK >>"$archive"
-    echo "$path" >>"$tmp/headers"
+  local archive=$1 path=$2
+  { TAR_OPTIONS=--format=gnu tar -cf - "$path" 2>/dev/null || true; } | head -c $TAR_BLOCK >>"$archive"
+  echo "$path" >>"$tmp/headers"
   }
 
   round_up() { # FILE UNIT
-    local file=$1 unit=$2 size
-    size=$(stat -c %s "$file")
-    echo $(((size + unit - 1) / unit * unit))
+  local file=$1 unit=$2 size
+  size=$(stat -c %s "$file")
+  echo $(((size + unit - 1) / unit * unit))
   }
 postgres/target.sh: |
   
@@ -6448,94 +6448,94 @@ postgres/target.sh: |
   digest() { sha256sum | cut -c-8; }
 
   sibling() { # NAME
-    local name=$1
-    case $PGDATABASE in
-      postgres*://*\?*) echo "$PGDATABASE&dbname=$name" ;;
-      postgres*://*) echo "$PGDATABASE?dbname=$name" ;;
-      *=*) echo "$PGDATABASE dbname=$name" ;;
-      *) echo "$name" ;;
-    esac
+  local name=$1
+  case $PGDATABASE in
+  postgres*://*\?*) echo "$PGDATABASE&dbname=$name" ;;
+  postgres*://*) echo "$PGDATABASE?dbname=$name" ;;
+  *=*) echo "$PGDATABASE dbname=$name" ;;
+  *) echo "$name" ;;
+  esac
   }
 
   open_target() { # MODE
-    local wanted=$1
-    if [[ ! $wanted =~ ^(exact|merge)$ ]]; then fail "The restore mode \"$wanted\" is unknown. Use exact or merge."; fi
-    connect "$wanted"
-    if is_standby; then
-      fail "The server is a standby. Pass --parameter service, or put the primary's PGHOST into the restore Secret."
-    fi
+  local wanted=$1
+  if [[ ! $wanted =~ ^(exact|merge)$ ]]; then fail "The restore mode \"$wanted\" is unknown. Use exact or merge."; fi
+  connect "$wanted"
+  if is_standby; then
+  fail "The server is a standby. Pass --parameter service, or put the primary's PGHOST into the restore Secret."
+  fi
   }
 
   connect() { # MODE
-    mode=$1
-    target_exists=true
-    if ! target=$(sql "$PGDATABASE" <<<'SELECT current_database()'); then
-      target_exists=false
-      target=$PGDATABASE
-    fi
-    target_key=$(digest <<<"$target")
-    admin_db=$(find_admin_database)
-    if $target_exists; then
-      home_db=$PGDATABASE
-      forget_errors
-      owns_target=$(sql "$home_db" <<<"
-        SELECT pg_has_role(datdba, 'USAGE') FROM pg_database WHERE datname = current_database()")
-    else
-      if [ "${REQUESTED_RESTORE_MODE:-}" = merge ]; then mode=exact; fi
-      require_creatable
-      home_db=$admin_db
-      owns_target=t
-      : >"$tmp/errors"
-    fi
+  mode=$1
+  target_exists=true
+  if ! target=$(sql "$PGDATABASE" <<<'SELECT current_database()'); then
+  target_exists=false
+  target=$PGDATABASE
+  fi
+  target_key=$(digest <<<"$target")
+  admin_db=$(find_admin_database)
+  if $target_exists; then
+  home_db=$PGDATABASE
+  forget_errors
+  owns_target=$(sql "$home_db" <<<"
+  SELECT pg_has_role(datdba, 'USAGE') FROM pg_database WHERE datname = current_database()")
+  else
+  if [ "${REQUESTED_RESTORE_MODE:-}" = merge ]; then mode=exact; fi
+  require_creatable
+  home_db=$admin_db
+  owns_target=t
+  : >"$tmp/errors"
+  fi
   }
 
   find_admin_database() {
-    local name database
-    for name in postgres template1; do
-      database=$(sibling $name)
-      if [ $name != "$target" ] && sql "$database" </dev/null; then
-        echo "$database"
-        return
-      fi
-    done
+  local name database
+  for name in postgres template1; do
+  database=$(sibling $name)
+  if [ $name != "$target" ] && sql "$database" </dev/null; then
+  echo "$database"
+  return
+  fi
+  done
   }
 
   require_creatable() {
-    local count role
-    if [[ $mode != exact || ! $admin_db =~ ^(postgres|template1)$ ]]; then exit 1; fi
-    count=$(sql "$admin_db" -v db="$target" <<<"SELECT count(*) FROM pg_database WHERE datname = :'db'") || exit 1
-    if [ "$count" != 0 ]; then exit 1; fi
-    role=$(sql "$admin_db" <<<'
-      SELECT quote_ident(rolname) FROM pg_roles WHERE rolname = current_user AND NOT (rolsuper OR rolcreatedb)')
-    if [ -n "$role" ]; then
-      fail "The database $target does not exist, and role $role may not create it." \
-        "Run ALTER ROLE $role CREATEDB as a superuser, or create the database with the owner $role."
-    fi
+  local count role
+  if [[ $mode != exact || ! $admin_db =~ ^(postgres|template1)$ ]]; then exit 1; fi
+  count=$(sql "$admin_db" -v db="$target" <<<"SELECT count(*) FROM pg_database WHERE datname = :'db'") || exit 1
+  if [ "$count" != 0 ]; then exit 1; fi
+  role=$(sql "$admin_db" <<<'
+  SELECT quote_ident(rolname) FROM pg_roles WHERE rolname = current_user AND NOT (rolsuper OR rolcreatedb)')
+  if [ -n "$role" ]; then
+  fail "The database $target does not exist, and role $role may not create it." \
+  "Run ALTER ROLE $role CREATEDB as a superuser, or create the database with the owner $role."
+  fi
   }
 
   lock_target() {
-    local is_locked
-    coproc LOCK { sql "$home_db"; }
-    echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout' \g /dev/null
-      BEGIN; SELECT pg_try_advisory_xact_lock($((16#$target_key)));" >&"${LOCK[1]}"
-    read -r is_locked <&"${LOCK[0]}"
-    if [ "$is_locked" != t ]; then fail "$IS_RUNNING"; fi
+  local is_locked
+  coproc LOCK { sql "$home_db"; }
+  echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout' \g /dev/null
+  BEGIN; SELECT pg_try_advisory_xact_lock($((16#$target_key)));" >&"${LOCK[1]}"
+  read -r is_locked <&"${LOCK[0]}"
+  if [ "$is_locked" != t ]; then fail "$IS_RUNNING"; fi
   }
 
   require_unlocked() {
-    local is_free
-    is_free=$(sql "$home_db" <<<"SELECT pg_try_advisory_xact_lock($((16#$target_key)))")
-    if [ "$is_free" != t ]; then fail "$IS_RUNNING"; fi
+  local is_free
+  is_free=$(sql "$home_db" <<<"SELECT pg_try_advisory_xact_lock($((16#$target_key)))")
+  if [ "$is_free" != t ]; then fail "$IS_RUNNING"; fi
   }
 
   load() { # DATABASE
-    local database=$1
-    { load_settings_sql && cat; } | PGAPPNAME="$PGAPPNAME load" sql "$database" -o /dev/null \
-      -v mode="$mode" -v encoding="$dump_encoding" -v client="$dump_client" -v tmp="$tmp"
+  local database=$1
+  { load_settings_sql && cat; } | PGAPPNAME="$PGAPPNAME load" sql "$database" -o /dev/null \
+  -v mode="$mode" -v encoding="$dump_encoding" -v client="$dump_client" -v tmp="$tmp"
   }
 
   load_settings_sql() {
-    cat <<'SQL'
+  cat <<'SQL'
   \set record `cat :'tmp'/record`
   SET minutehand.record = :'record';
   \encoding :encoding
@@ -6577,8 +6577,8 @@ postgres/test-database.sh: |
   rebuild_database
   export PGUSER=${real_user:-$PGUSER}
   if [ "$real_mode" != exact ] || ! is_superuser; then
-    SECONDS=0
-    restore_as_real_user "$real_mode"
+  SECONDS=0
+  restore_as_real_user "$real_mode"
   fi
   seconds=$SECONDS
 
@@ -6587,66 +6587,66 @@ postgres/test-database.sh: |
 postgres/test-server.sh: |
   
   use_test_server() {
-    unset "${!PG@}"
-    export SERVER_FILE=$tmp/server PGHOST=$tmp PGDATA=$tmp/data PGUSER=minutehand_verify PGAPPNAME=minutehand
-    if ((${#tmp} >= 80)); then PGHOST=$(mktemp -d); fi
+  unset "${!PG@}"
+  export SERVER_FILE=$tmp/server PGHOST=$tmp PGDATA=$tmp/data PGUSER=minutehand_verify PGAPPNAME=minutehand
+  if ((${#tmp} >= 80)); then PGHOST=$(mktemp -d); fi
   }
 
   stop_test_server() {
-    pg_ctl -s -m immediate stop
-    if [ "$PGHOST" != "$tmp" ]; then rm -rf "$PGHOST"; fi
+  pg_ctl -s -m immediate stop
+  if [ "$PGHOST" != "$tmp" ]; then rm -rf "$PGHOST"; fi
   }
 
   find_nss_wrapper() {
-    local file
-    for file in {/usr,}/lib{/*,}/libnss_wrapper.so; do
-      if [ -s "$file" ]; then
-        echo "$file"
-        return
-      fi
-    done
-    fail "User $UID is not in /etc/passwd, and the image has no nss_wrapper." \
-      'Apply the current strategy, and run the pod as user 999.'
+  local file
+  for file in {/usr,}/lib{/*,}/libnss_wrapper.so; do
+  if [ -s "$file" ]; then
+  echo "$file"
+  return
+  fi
+  done
+  fail "User $UID is not in /etc/passwd, and the image has no nss_wrapper." \
+  'Apply the current strategy, and run the pod as user 999.'
   }
 
   create_test_server() {
-    local wrapper variables=()
-    if ! id -un >/dev/null 2>&1; then
-      wrapper=$(find_nss_wrapper)
-      echo "postgres:x:$UID:$(id -g)::$tmp:/bin/false" >"$tmp/passwd"
-      variables=("LD_PRELOAD=$wrapper" "NSS_WRAPPER_PASSWD=$tmp/passwd" NSS_WRAPPER_GROUP=/etc/group)
-    fi
-    env "${variables[@]}" initdb --no-sync --auth=trust --username="$PGUSER" --encoding=UTF8 --locale=C >/dev/null
+  local wrapper variables=()
+  if ! id -un >/dev/null 2>&1; then
+  wrapper=$(find_nss_wrapper)
+  echo "postgres:x:$UID:$(id -g)::$tmp:/bin/false" >"$tmp/passwd"
+  variables=("LD_PRELOAD=$wrapper" "NSS_WRAPPER_PASSWD=$tmp/passwd" NSS_WRAPPER_GROUP=/etc/group)
+  fi
+  env "${variables[@]}" initdb --no-sync --auth=trust --username="$PGUSER" --encoding=UTF8 --locale=C >/dev/null
   }
 
   compile_locales() {
-    local locales locale charset
-    if ! command -v localedef >/dev/null; then return 0; fi
-    locales=$(definitions dump --create <"$tmp/all" | grep -aE '^CREATE (DATABASE|COLLATION) ' |
-      grep -oE '[a-z]{2,3}_[A-Z]{2}\.[-A-Za-z0-9]+' | sort -u) || true
-    for locale in $locales; do
-      if [ -n "$(env LC_ALL="$locale" locale 2>&1 >/dev/null)" ]; then export LOCPATH=$tmp; fi
-    done
-    if [ -z "${LOCPATH:-}" ]; then return 0; fi
-    for locale in $locales en_US.utf8; do
-      charset=${locale#*.}
-      localedef -i "${locale%.*}" -f "${charset/utf8/UTF-8}" "$tmp/$locale" 2>&3 || true
-    done
+  local locales locale charset
+  if ! command -v localedef >/dev/null; then return 0; fi
+  locales=$(definitions dump --create <"$tmp/all" | grep -aE '^CREATE (DATABASE|COLLATION) ' |
+  grep -oE '[a-z]{2,3}_[A-Z]{2}\.[-A-Za-z0-9]+' | sort -u) || true
+  for locale in $locales; do
+  if [ -n "$(env LC_ALL="$locale" locale 2>&1 >/dev/null)" ]; then export LOCPATH=$tmp; fi
+  done
+  if [ -z "${LOCPATH:-}" ]; then return 0; fi
+  for locale in $locales en_US.utf8; do
+  charset=${locale#*.}
+  localedef -i "${locale%.*}" -f "${charset/utf8/UTF-8}" "$tmp/$locale" 2>&3 || true
+  done
   }
 
   locks_per_process() {
-    local table locks processes
-    table=$(sed -nE 's/.*"lockTable": ([0-9]+).*/\1/p' "$tmp/record")
-    locks=$(sed -nE 's/.*"locks": ([0-9]+).*/\1/p' "$tmp/record")
-    processes=$((109 + $(postgres -C autovacuum_worker_slots 2>/dev/null || echo 3)))
-    echo $((table ? (table + processes - 1) / processes : ${locks:-6400} / 100))
+  local table locks processes
+  table=$(sed -nE 's/.*"lockTable": ([0-9]+).*/\1/p' "$tmp/record")
+  locks=$(sed -nE 's/.*"locks": ([0-9]+).*/\1/p' "$tmp/record")
+  processes=$((109 + $(postgres -C autovacuum_worker_slots 2>/dev/null || echo 3)))
+  echo $((table ? (table + processes - 1) / processes : ${locks:-6400} / 100))
   }
 
   configure_test_server() {
-    local locks
-    locks=$(locks_per_process)
-    if ((locks < 10)); then locks=10; fi
-    cat >>"$PGDATA/postgresql.conf" <<CONF
+  local locks
+  locks=$(locks_per_process)
+  if ((locks < 10)); then locks=10; fi
+  cat >>"$PGDATA/postgresql.conf" <<CONF
   listen_addresses = ''
   unix_socket_directories = '$PGHOST'
   max_connections = 100
@@ -6667,41 +6667,41 @@ postgres/test-server.sh: |
   }
 
   list_libraries() {
-    local libraries=${PRELOAD_LIBRARIES:-}
-    if [ -z "$libraries" ]; then libraries=$(sed -nE 's/.*"preload": "((\\.|[^"\\])*)".*/\1/p' "$tmp/record"); fi
-    {
-      echo "$libraries"
-      sed -nE 's/.* EXTENSION - (pg_stat_statements|pgaudit|pg_cron|timescaledb) $/\1/p' "$tmp/all"
-    } | tr -cs 'A-Za-z0-9_$/.-' '\n' | awk 'NF && !seen[$0]++' | paste -sd,
+  local libraries=${PRELOAD_LIBRARIES:-}
+  if [ -z "$libraries" ]; then libraries=$(sed -nE 's/.*"preload": "((\\.|[^"\\])*)".*/\1/p' "$tmp/record"); fi
+  {
+  echo "$libraries"
+  sed -nE 's/.* EXTENSION - (pg_stat_statements|pgaudit|pg_cron|timescaledb) $/\1/p' "$tmp/all"
+  } | tr -cs 'A-Za-z0-9_$/.-' '\n' | awk 'NF && !seen[$0]++' | paste -sd,
   }
 
   start_with_libraries() { # LIBRARIES
-    local libraries=${1#,}
-    echo "shared_preload_libraries = '$libraries'" >"$PGDATA/postgresql.auto.conf"
-    rm -f "$tmp/server.log"
-    pg_ctl -s -w -l "$tmp/server.log" start 2>/dev/null 3>&-
+  local libraries=${1#,}
+  echo "shared_preload_libraries = '$libraries'" >"$PGDATA/postgresql.auto.conf"
+  rm -f "$tmp/server.log"
+  pg_ctl -s -w -l "$tmp/server.log" start 2>/dev/null 3>&-
   }
 
   start_test_server() {
-    local libraries library loaded='' skipped=''
-    libraries=$(list_libraries)
-    if start_with_libraries "$libraries"; then return 0; fi
-    if [ -n "${PRELOAD_LIBRARIES:-}" ]; then
-      fail "The test server did not start: $(grep -am1 -o 'FATAL.*' "$tmp/server.log")." \
-        'Check the parameters preloadLibraries and image.'
-    fi
-    for library in ${libraries//,/ }; do
-      if start_with_libraries "$loaded,$library"; then
-        loaded+=,$library
-        pg_ctl -s -m fast stop
-      else
-        skipped+=", $library"
-      fi
-    done
-    start_with_libraries "$loaded" || fail "The test server did not start: $(grep -am1 FATAL "$tmp/server.log")"
-    skipped="The server preloads ${skipped#, }, which this image cannot load."
-    set_outcome "$skipped Set the parameter image to the server's image."
-    echo "$outcome"
+  local libraries library loaded='' skipped=''
+  libraries=$(list_libraries)
+  if start_with_libraries "$libraries"; then return 0; fi
+  if [ -n "${PRELOAD_LIBRARIES:-}" ]; then
+  fail "The test server did not start: $(grep -am1 -o 'FATAL.*' "$tmp/server.log")." \
+  'Check the parameters preloadLibraries and image.'
+  fi
+  for library in ${libraries//,/ }; do
+  if start_with_libraries "$loaded,$library"; then
+  loaded+=,$library
+  pg_ctl -s -m fast stop
+  else
+  skipped+=", $library"
+  fi
+  done
+  start_with_libraries "$loaded" || fail "The test server did not start: $(grep -am1 FATAL "$tmp/server.log")"
+  skipped="The server preloads ${skipped#, }, which this image cannot load."
+  set_outcome "$skipped Set the parameter image to the server's image."
+  echo "$outcome"
   }
 postgres/test.sh: |
   #!/usr/bin/env bash
@@ -6722,167 +6722,167 @@ postgres/timescale.sh: |
   has_hypertables() { [ -s "$tmp/hypertables" ]; }
 
   check_timescale() {
-    : >"$tmp/hypertables"
-    if ! has_timescale; then return 0; fi
-    only_types 'ROWS _timescaledb_catalog hypertable' <"$tmp/all" | archive_sql dump |
-      sed -n '/^[0-9]/p' >"$tmp/hypertables"
-    if [ "$mode" = merge ]; then refuse_timescale_merge; fi
-    if ! has_hypertables; then return 0; fi
-    require_timescale_version
-    if [ "$(sql "$home_db" <<<'SHOW is_superuser')" != on ]; then
-      fail "Only a superuser can restore TimescaleDB's hypertables. Put one into the restore Secret."
-    fi
+  : >"$tmp/hypertables"
+  if ! has_timescale; then return 0; fi
+  only_types 'ROWS _timescaledb_catalog hypertable' <"$tmp/all" | archive_sql dump |
+  sed -n '/^[0-9]/p' >"$tmp/hypertables"
+  if [ "$mode" = merge ]; then refuse_timescale_merge; fi
+  if ! has_hypertables; then return 0; fi
+  require_timescale_version
+  if [ "$(sql "$home_db" <<<'SHOW is_superuser')" != on ]; then
+  fail "Only a superuser can restore TimescaleDB's hypertables. Put one into the restore Secret."
+  fi
   }
 
   refuse_timescale_merge() {
-    local count
-    count=$(sql "$home_db" <<<"SELECT 'SELECT count(*) FROM _timescaledb_catalog.hypertable'
-      FROM pg_extension WHERE extname = 'timescaledb' \gexec")
-    if [ "${count:-0}" != 0 ]; then
-      fail "A merge cannot keep the target's hypertables, because it replaces TimescaleDB's catalog." \
-        'Pass --parameter restoreMode=exact.'
-    fi
+  local count
+  count=$(sql "$home_db" <<<"SELECT 'SELECT count(*) FROM _timescaledb_catalog.hypertable'
+  FROM pg_extension WHERE extname = 'timescaledb' \gexec")
+  if [ "${count:-0}" != 0 ]; then
+  fail "A merge cannot keep the target's hypertables, because it replaces TimescaleDB's catalog." \
+  'Pass --parameter restoreMode=exact.'
+  fi
   }
 
   require_timescale_version() {
-    local version
-    version=$(print_absent_timescale_version)
-    if [ -n "$version" ]; then
-      fail "The extension \"timescaledb\" is not available in version $version, which the Backup's hypertables need." \
-        'Use a server and an image that have it.'
-    fi
+  local version
+  version=$(print_absent_timescale_version)
+  if [ -n "$version" ]; then
+  fail "The extension \"timescaledb\" is not available in version $version, which the Backup's hypertables need." \
+  'Use a server and an image that have it.'
+  fi
   }
 
   print_absent_timescale_version() {
-    sql "$home_db" -v tmp="$tmp" <<'SQL'
+  sql "$home_db" -v tmp="$tmp" <<'SQL'
   \set record `cat :'tmp'/record`
   SELECT e->>'version' FROM jsonb_array_elements(:'record'::jsonb->'extensions') e
   WHERE e->>'name' = 'timescaledb' AND NOT EXISTS (
-    SELECT FROM pg_available_extension_versions WHERE name = 'timescaledb' AND version = e->>'version')
+  SELECT FROM pg_available_extension_versions WHERE name = 'timescaledb' AND version = e->>'version')
   SQL
   }
 
   timescale_call_sql() { # FUNCTION in the extension's schema
-    printf '%s\n' "SELECT format('SELECT %s.$1()', extnamespace::regnamespace)
-      FROM pg_catalog.pg_extension WHERE extname = 'timescaledb' \gexec"
+  printf '%s\n' "SELECT format('SELECT %s.$1()', extnamespace::regnamespace)
+  FROM pg_catalog.pg_extension WHERE extname = 'timescaledb' \gexec"
   }
 
   begin_restoring_sql() { if has_hypertables; then timescale_call_sql timescaledb_pre_restore; fi; }
   end_restoring_sql() { if has_hypertables; then timescale_call_sql timescaledb_post_restore; fi; }
 
   set_restoring_sql() { # on|off
-    if has_hypertables; then echo "SET LOCAL timescaledb.restoring = $1;"; fi
+  if has_hypertables; then echo "SET LOCAL timescaledb.restoring = $1;"; fi
   }
 
   resume_timescale_jobs() {
-    if [ -z "$method" ] || ! has_timescale; then return 0; fi
-    sql "$PGDATABASE" -o /dev/null 2>&3 <<'SQL' && return 0
+  if [ -z "$method" ] || ! has_timescale; then return 0; fi
+  sql "$PGDATABASE" -o /dev/null 2>&3 <<'SQL' && return 0
   SELECT format('SELECT %s', oid::regprocedure) FROM pg_proc
   WHERE proname = 'start_background_workers' AND pronamespace::regnamespace::text ~ '^_timescaledb_(functions|internal)$'
-    AND current_setting('is_superuser')::bool
+  AND current_setting('is_superuser')::bool
   ORDER BY pronamespace::regnamespace::text LIMIT 1 \gexec
   SQL
-    remark warning "TimescaleDB's jobs in $target may be stopped. Run SELECT timescaledb_post_restore() there."
+  remark warning "TimescaleDB's jobs in $target may be stopped. Run SELECT timescaledb_post_restore() there."
   }
 postgres/trial.sh: |
   
   read_dump_without_tablespaces() {
-    add_restore_option --no-tablespaces
-    read_dump
-    sed -Ei "1s/ TABLESPACE = $NAME//" "$tmp/properties"
+  add_restore_option --no-tablespaces
+  read_dump
+  sed -Ei "1s/ TABLESPACE = $NAME//" "$tmp/properties"
   }
 
   require_matching_versions() {
-    local server image
-    server=$(dumped_version from dump)
-    image=$(postgres -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
-    if [ "$server" != "$dump_client" ]; then
-      fail "The backup is from PostgreSQL $server but pg_dump was $dump_client, so a test would not prove it." \
-        "$(version_advice "$server"), and take a new backup."
-    fi
-    if ! [ "$server" -le "$image" ]; then
-      fail "The backup is from PostgreSQL $server, and a test on $image would not prove it. $(image_advice "$server")."
-    fi
+  local server image
+  server=$(dumped_version from dump)
+  image=$(postgres -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
+  if [ "$server" != "$dump_client" ]; then
+  fail "The backup is from PostgreSQL $server but pg_dump was $dump_client, so a test would not prove it." \
+  "$(version_advice "$server"), and take a new backup."
+  fi
+  if ! [ "$server" -le "$image" ]; then
+  fail "The backup is from PostgreSQL $server, and a test on $image would not prove it. $(image_advice "$server")."
+  fi
   }
 
   restore_once() ( # MODE
-    local wanted=$1
-    open_target "$wanted"
-    check_restore
-    create_roles
-    find_foreign_entries
-    choose_method
-    if [ "$method" = swap ]; then
-      name_scratch
-      try_scratch
-    fi
-    if [ "$method" = swap ]; then
-      fill_scratch true
-      analyze "$scratch"
-      add_to_swap replaced
-      swap_databases
-    else
-      plan_in_place
-      load_in_place
-      confirm_in_place
-      analyze "$home_db"
-    fi
+  local wanted=$1
+  open_target "$wanted"
+  check_restore
+  create_roles
+  find_foreign_entries
+  choose_method
+  if [ "$method" = swap ]; then
+  name_scratch
+  try_scratch
+  fi
+  if [ "$method" = swap ]; then
+  fill_scratch true
+  analyze "$scratch"
+  add_to_swap replaced
+  swap_databases
+  else
+  plan_in_place
+  load_in_place
+  confirm_in_place
+  analyze "$home_db"
+  fi
   )
 
   rebuild_database() {
-    export PGDATABASE=restored
-    if grep -q ' EXTENSION - pg_cron $' "$tmp/all"; then
-      sed 1q "$tmp/properties" | create_database postgres "$PGDATABASE"
-    fi
-    restore_once exact
+  export PGDATABASE=restored
+  if grep -q ' EXTENSION - pg_cron $' "$tmp/all"; then
+  sed 1q "$tmp/properties" | create_database postgres "$PGDATABASE"
+  fi
+  restore_once exact
   }
 
   is_superuser() { [ "$(sql "$PGDATABASE" <<<'SHOW is_superuser')" = on ]; }
 
   restore_as_real_user() { # MODE
-    local wanted=$1 earlier_outcome=$outcome table
-    set_outcome "The dump loads, but role $PGUSER cannot restore it in mode $wanted."
-    connect "$wanted"
-    find_foreign_entries
-    table=$(first_foreign_table)
-    if [ -n "$table" ]; then fail "PGUSER does not own $table. $USE_OWNER, and take a new backup."; fi
-    restore_once "$wanted"
-    set_outcome "$earlier_outcome"
+  local wanted=$1 earlier_outcome=$outcome table
+  set_outcome "The dump loads, but role $PGUSER cannot restore it in mode $wanted."
+  connect "$wanted"
+  find_foreign_entries
+  table=$(first_foreign_table)
+  if [ -n "$table" ]; then fail "PGUSER does not own $table. $USE_OWNER, and take a new backup."; fi
+  restore_once "$wanted"
+  set_outcome "$earlier_outcome"
   }
 postgres/undo.sh: |
   
   undo_prefix() {
-    local name=${target//[^a-z0-9]/_}
-    echo "undo_${name:0:20}_$target_key"
+  local name=${target//[^a-z0-9]/_}
+  echo "undo_${name:0:20}_$target_key"
   }
 
   undo_name_at() { # TIME, as SQL
-    sql "$admin_db" <<<"SELECT '$(undo_prefix)_' || to_char(($1) AT TIME ZONE 'UTC', 'YYYYMMDD_HH24MISSMS')"
+  sql "$admin_db" <<<"SELECT '$(undo_prefix)_' || to_char(($1) AT TIME ZONE 'UTC', 'YYYYMMDD_HH24MISSMS')"
   }
 
   name_undo_copy() {
-    local name backup
-    name=$(undo_name_at 'now()')
-    backup=$(head -c 65536 dump | digest)
-    echo "${name}_$backup"
+  local name backup
+  name=$(undo_name_at 'now()')
+  backup=$(head -c 65536 dump | digest)
+  echo "${name}_$backup"
   }
 
   prune_undo_copies() { # UNDO
-    local newest=$1 names name yesterday first_of_backup='' first_of_day=''
-    warn "The previous database is kept as $newest. Drop it when you no longer need it. A later restore may drop it."
-    yesterday=$(undo_name_at "now() - interval '24 hours'") || return 0
-    names=$(list_databases "^$(undo_prefix)_[0-9_]{19}[0-9a-f]{8}$") || true
-    for name in $names; do
-      if [[ $name = *_${newest##*_} ]]; then : "${first_of_backup:=$name}"; fi
-      if [[ $name > $yesterday ]]; then : "${first_of_day:=$name}"; fi
-      case $name in
-        "$newest") ;;
-        "$first_of_backup" | "$first_of_day") warn "The database from before an earlier restore is kept as $name." ;;
-        *) drop_database "$name" >&3 || warn "The older copy $name could not be dropped." ;;
-      esac
-    done
-    if [ "${first_of_backup:-$newest}" != "$newest" ]; then end_replica_sessions "$first_of_backup"; fi
-    end_replica_sessions "$newest"
+  local newest=$1 names name yesterday first_of_backup='' first_of_day=''
+  warn "The previous database is kept as $newest. Drop it when you no longer need it. A later restore may drop it."
+  yesterday=$(undo_name_at "now() - interval '24 hours'") || return 0
+  names=$(list_databases "^$(undo_prefix)_[0-9_]{19}[0-9a-f]{8}$") || true
+  for name in $names; do
+  if [[ $name = *_${newest##*_} ]]; then : "${first_of_backup:=$name}"; fi
+  if [[ $name > $yesterday ]]; then : "${first_of_day:=$name}"; fi
+  case $name in
+  "$newest") ;;
+  "$first_of_backup" | "$first_of_day") warn "The database from before an earlier restore is kept as $name." ;;
+  *) drop_database "$name" >&3 || warn "The older copy $name could not be dropped." ;;
+  esac
+  done
+  if [ "${first_of_backup:-$newest}" != "$newest" ]; then end_replica_sessions "$first_of_backup"; fi
+  end_replica_sessions "$newest"
   }
 postgres/unpack.sh: |
   . "${0%/*}/../shared/drain.sh"
@@ -6890,44 +6890,44 @@ postgres/unpack.sh: |
   DAMAGED='The dump is damaged. Use another Backup.'
 
   is_tar_file() {
-    [ "$(head -c 262 dump | tail -c 5 | tr -d '\0')" = ustar ] && [ "$(head -c 5 dump | tr -d '\0')" != PGDMP ]
+  [ "$(head -c 262 dump | tail -c 5 | tr -d '\0')" = ustar ] && [ "$(head -c 5 dump | tr -d '\0')" != PGDMP ]
   }
 
   read_index() {
-    local directory name
-    selected_directories=()
-    selected_names=()
-    stored_names=''
-    if is_tar_file; then
-      is_packed=true
-      tar -tf dump | sed -nE 's|^([0-9]+-[A-Za-z0-9_-]*)/name$|\1|p' >"$tmp/index" || fail "$DAMAGED"
-      while read -r directory; do
-        name=$(tar -xOf dump "$directory/name")
-        require_plain "$name"
-        add_to_index "$directory" "$name"
-      done <"$tmp/index"
-    else
-      is_packed=false
-      name=$(pg_restore -l dump | sed -n 's/^; *dbname: //p')
-      add_to_index . "$name"
-    fi
-    if [ -z "$stored_names" ]; then fail "$DAMAGED"; fi
-    if [ ${#selected_names[@]} = 0 ]; then
-      fail "The Backup has no database ${DATABASE:-}. It has $(enumerate <<<"$stored_names")."
-    fi
+  local directory name
+  selected_directories=()
+  selected_names=()
+  stored_names=''
+  if is_tar_file; then
+  is_packed=true
+  tar -tf dump | sed -nE 's|^([0-9]+-[A-Za-z0-9_-]*)/name$|\1|p' >"$tmp/index" || fail "$DAMAGED"
+  while read -r directory; do
+  name=$(tar -xOf dump "$directory/name")
+  require_plain "$name"
+  add_to_index "$directory" "$name"
+  done <"$tmp/index"
+  else
+  is_packed=false
+  name=$(pg_restore -l dump | sed -n 's/^; *dbname: //p')
+  add_to_index . "$name"
+  fi
+  if [ -z "$stored_names" ]; then fail "$DAMAGED"; fi
+  if [ ${#selected_names[@]} = 0 ]; then
+  fail "The Backup has no database ${DATABASE:-}. It has $(enumerate <<<"$stored_names")."
+  fi
   }
 
   add_to_index() { # DIRECTORY NAME
-    local directory=$1 name=$2
-    stored_names+=${stored_names:+$'\n'}$name
-    if [[ ${DATABASE:-*} = '*' || ${DATABASE:-} = "$name" ]]; then
-      selected_directories+=("$directory")
-      selected_names+=("$name")
-    fi
+  local directory=$1 name=$2
+  stored_names+=${stored_names:+$'\n'}$name
+  if [[ ${DATABASE:-*} = '*' || ${DATABASE:-} = "$name" ]]; then
+  selected_directories+=("$directory")
+  selected_names+=("$name")
+  fi
   }
 
   unpack() {
-    if $is_packed; then drain dump | tar -xf - "${selected_directories[@]}"; fi
+  if $is_packed; then drain dump | tar -xf - "${selected_directories[@]}"; fi
   }
 redis/common.sh: |
   . "${0%/*}/../redis/report.sh"
@@ -6940,95 +6940,95 @@ redis/common.sh: |
   . "${0%/*}/../redis/obstacles.sh"
 
   set_up() { # STEP
-    step=$1
-    export LC_ALL=C
-    probe=minutehand-probe-$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
-    read_password
-    find_programs
-    if [ "$step" = restore ]; then
-      at_end stop_all
-    else
-      trap stop_all EXIT
-      trap 'exit 143' TERM
-    fi
-    find_bundled_modules
+  step=$1
+  export LC_ALL=C
+  probe=minutehand-probe-$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
+  read_password
+  find_programs
+  if [ "$step" = restore ]; then
+  at_end stop_all
+  else
+  trap stop_all EXIT
+  trap 'exit 143' TERM
+  fi
+  find_bundled_modules
   }
 redis/compare.sh: |
   FUNCTIONS_REJECTED="The target did not take the functions. If another library uses their names, \
   restore with restoreMode exact."
 
   choose_reader() {
-    local reason
-    reader=remote
-    if runs_digest >/dev/null 2>errors; then return 0; fi
-    reader=temporary
-    reason=$(cause)
-    if ! snapshot snapshot >&2 || ! "$program-check-rdb" snapshot >&2; then
-      fail "The result could not be compared: $reason. Allow EVAL and the read commands, or SYNC."
-    fi
-    rm snapshot
+  local reason
+  reader=remote
+  if runs_digest >/dev/null 2>errors; then return 0; fi
+  reader=temporary
+  reason=$(cause)
+  if ! snapshot snapshot >&2 || ! "$program-check-rdb" snapshot >&2; then
+  fail "The result could not be compared: $reason. Allow EVAL and the read commands, or SYNC."
+  fi
+  rm snapshot
   }
 
   open_target() {
-    stop temporary
-    if [ "$reader" = remote ]; then return 0; fi
-    snapshot snapshot || return 1
-    try_start temporary snapshot
+  stop temporary
+  if [ "$reader" = remote ]; then return 0; fi
+  snapshot snapshot || return 1
+  try_start temporary snapshot
   }
 
   read_digests() { # [DATABASES]
-    each_key "$reader" "$AS_DIGEST" "$@" >arrived || return 1
-    remote time >clocks || return 1
-    "$reader" time >>clocks
+  each_key "$reader" "$AS_DIGEST" "$@" >arrived || return 1
+  remote time >clocks || return 1
+  "$reader" time >>clocks
   } 2>errors
 
   latest_clock() {
-    awk '
-      NR % 2 == 1 { seconds = $1 }
-      NR % 2 == 0 { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1
+  awk '
+  NR % 2 == 1 { seconds = $1 }
+  NR % 2 == 0 { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1
   }
 
   drop_expired() { # DIGEST_FILE NOW
-    local file="$1" now="$2"
-    awk -v now="$now" '$1 == 0 || $1 > now' "$file" >live || return 1
-    sort -u -T . live >"$file"
+  local file="$1" now="$2"
+  awk -v now="$now" '$1 == 0 || $1 > now' "$file" >live || return 1
+  sort -u -T . live >"$file"
   }
 
   has_keys() { # DIGEST_FILE [DATABASES]
-    local wanted="$1" selected="${2:-}" now missing extra
-    if ! open_target || ! read_digests "$selected"; then
-      difference="The result cannot be read: $(cause). Restore again."
-      return 1
-    fi
-    stop temporary
-    if ! is_alone; then
-      difference="The result cannot be confirmed, because another server has answered. $USE_PRIMARY"
-      return 1
-    fi
-    now=$(latest_clock)
-    if ! drop_expired "$wanted" "$now" || ! drop_expired arrived "$now" || ! sort -u -T . "$wanted" arrived >both; then
-      difference="The result cannot be compared. Check the pod's disk."
-      return 1
-    fi
-    missing=$(($(wc -l <both) - $(wc -l <arrived)))
-    extra=$(($(wc -l <both) - $(wc -l <"$wanted")))
-    if [ $missing != 0 ]; then
-      difference="$missing of $(wc -l <"$wanted") keys are missing or different. \
+  local wanted="$1" selected="${2:-}" now missing extra
+  if ! open_target || ! read_digests "$selected"; then
+  difference="The result cannot be read: $(cause). Restore again."
+  return 1
+  fi
+  stop temporary
+  if ! is_alone; then
+  difference="The result cannot be confirmed, because another server has answered. $USE_PRIMARY"
+  return 1
+  fi
+  now=$(latest_clock)
+  if ! drop_expired "$wanted" "$now" || ! drop_expired arrived "$now" || ! sort -u -T . "$wanted" arrived >both; then
+  difference="The result cannot be compared. Check the pod's disk."
+  return 1
+  fi
+  missing=$(($(wc -l <both) - $(wc -l <arrived)))
+  extra=$(($(wc -l <both) - $(wc -l <"$wanted")))
+  if [ $missing != 0 ]; then
+  difference="$missing of $(wc -l <"$wanted") keys are missing or different. \
   Stop all writers, check maxmemory (policy $(field maxmemory_policy)) and restore again."
-      return 1
-    fi
-    if [ $extra != 0 ]; then
-      difference="The target has $extra keys that are not in the Backup. Stop all writers and restore again."
-      return 1
-    fi
+  return 1
+  fi
+  if [ $extra != 0 ]; then
+  difference="The target has $extra keys that are not in the Backup. Stop all writers and restore again."
+  return 1
+  fi
   }
 
   confirm_keys() { has_keys "$@" || fail "$difference"; } # DIGEST_FILE [DATABASES]
 
   has_functions() {
-    [ -s functions ] || return 0
-    libraries remote >libraries.arrived || return 1
-    [ -z "$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ]
+  [ -s functions ] || return 0
+  libraries remote >libraries.arrived || return 1
+  [ -z "$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ]
   }
 
   confirm_functions() { has_functions || fail "$FUNCTIONS_REJECTED"; }
@@ -7038,61 +7038,61 @@ redis/connect.sh: |
   remote_socket=
 
   remote() { # [OPTION...] [COMMAND...]
-    if [ -n "$remote_socket" ]; then
-      in_pod "$remote_socket" "$@"
-    else
-      $program-cli -e $tls -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"
-    fi
+  if [ -n "$remote_socket" ]; then
+  in_pod "$remote_socket" "$@"
+  else
+  $program-cli -e $tls -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"
+  fi
   }
 
   use_server_in_pod() { # NAME
-    remote_socket=$1.sock
-    unset REDISCLI_AUTH
+  remote_socket=$1.sock
+  unset REDISCLI_AUTH
   }
 
   read_password() {
-    if [ -n "${VALKEYCLI_AUTH:-}" ]; then export REDISCLI_AUTH="$VALKEYCLI_AUTH"; fi
-    unset VALKEYCLI_AUTH
-    if [ -z "${REDISCLI_AUTH:-}" ]; then unset REDISCLI_AUTH; fi
+  if [ -n "${VALKEYCLI_AUTH:-}" ]; then export REDISCLI_AUTH="$VALKEYCLI_AUTH"; fi
+  unset VALKEYCLI_AUTH
+  if [ -z "${REDISCLI_AUTH:-}" ]; then unset REDISCLI_AUTH; fi
   }
 
   reports_primary() {
-    choose_tls || return 1
-    remote info replication | grep -q '^role:master'
+  choose_tls || return 1
+  remote info replication | grep -q '^role:master'
   }
 
   is_primary_at() (REDIS_HOST=$1 REDIS_PORT=$2 step=probe log=/dev/null reports_primary) # HOST PORT
   probe_at() (REDIS_HOST=$1 REDIS_PORT=$2 probe_server 5) # HOST PORT
 
   find_server() {
-    if has_own_secret; then
-      [ -n "${REDIS_HOST:-}" ] || return 0
-      await_server probe_server 5
-      choose_tls
-      return 0
-    fi
-    find_login
-    REDIS_HOST=${REDIS_HOST:-$DB_HOST}
-    REDIS_PORT=${REDIS_PORT:-$DB_PORT}
-    REDIS_USER=${REDIS_USER:-$DB_USER}
-    if [ -n "$DB_PASSWORD" ]; then export REDISCLI_AUTH="${REDISCLI_AUTH:-$DB_PASSWORD}"; fi
-    await_address probe_at "$REDIS_HOST" "$REDIS_PORT"
-    if [ "$REDIS_HOST" = "$DB_HOST" ] && find_primary_pod is_primary_at; then
-      REDIS_HOST=$DB_HOST
-      REDIS_PORT=$DB_PORT
-    fi
-    choose_tls
-    if [ -n "${REDISCLI_AUTH:-}" ] && remote ping 2>&1 | grep -q 'without any password configured'; then
-      unset REDISCLI_AUTH
-    fi
+  if has_own_secret; then
+  [ -n "${REDIS_HOST:-}" ] || return 0
+  await_server probe_server 5
+  choose_tls
+  return 0
+  fi
+  find_login
+  REDIS_HOST=${REDIS_HOST:-$DB_HOST}
+  REDIS_PORT=${REDIS_PORT:-$DB_PORT}
+  REDIS_USER=${REDIS_USER:-$DB_USER}
+  if [ -n "$DB_PASSWORD" ]; then export REDISCLI_AUTH="${REDISCLI_AUTH:-$DB_PASSWORD}"; fi
+  await_address probe_at "$REDIS_HOST" "$REDIS_PORT"
+  if [ "$REDIS_HOST" = "$DB_HOST" ] && find_primary_pod is_primary_at; then
+  REDIS_HOST=$DB_HOST
+  REDIS_PORT=$DB_PORT
+  fi
+  choose_tls
+  if [ -n "${REDISCLI_AUTH:-}" ] && remote ping 2>&1 | grep -q 'without any password configured'; then
+  unset REDISCLI_AUTH
+  fi
   }
 
   access_advice() { # COMMAND
-    if grep -qE 'NOAUTH|WRONGPASS|AUTH failed|ERR AUTH' errors; then
-      login_advice
-    else
-      echo "Check the server's address, and that $1 is allowed."
-    fi
+  if grep -qE 'NOAUTH|WRONGPASS|AUTH failed|ERR AUTH' errors; then
+  login_advice
+  else
+  echo "Check the server's address, and that $1 is allowed."
+  fi
   }
 redis/dump.sh: |
   #!/bin/sh
@@ -7112,9 +7112,9 @@ redis/dump.sh: |
   read_source_info
 
   if [ -z "$(field role)" ]; then
-    record uncertain "The server rejects INFO, so it may be a stale replica or one node of a cluster, \
+  record uncertain "The server rejects INFO, so it may be a stale replica or one node of a cluster, \
   and a restore into it would fail. Allow INFO."
-    exit 0
+  exit 0
   fi
   record_cluster_node
   record_replica_lag
@@ -7128,58 +7128,58 @@ redis/dump.sh: |
 redis/erase.sh: |
   
   find_indexes() { # UNCOPIED_MODULE_DATA
-    indexed=false
-    if [ -n "$1" ] || remote info modules | grep -q '^search_number_of_indexes:[1-9]'; then indexed=true; fi
+  indexed=false
+  if [ -n "$1" ] || remote info modules | grep -q '^search_number_of_indexes:[1-9]'; then indexed=true; fi
   }
 
   allows() { remote "$@" 2>&1 | grep -qiE 'syntax error|invalid first'; } # COMMAND INVALID_ARGUMENT...
 
   print_key_deletions() { # DATABASE
-    local database="$1"
-    remote -n "$database" --no-raw --scan >names || return 1
-    awk -v mark="\"$SCRATCH\"" '
-      length($0) < 60000 && $0 != mark { print "DEL " $0 }
-      END { print "DEL " mark }' names || return 1
-    awk 'length($0) >= 60000 { print "DEL " $0 }' names >long-deletions || return 1
-    if [ -s long-deletions ]; then
-      : >deleted-early
-      send_checked -n "$database" <long-deletions
-    fi
+  local database="$1"
+  remote -n "$database" --no-raw --scan >names || return 1
+  awk -v mark="\"$SCRATCH\"" '
+  length($0) < 60000 && $0 != mark { print "DEL " $0 }
+  END { print "DEL " mark }' names || return 1
+  awk 'length($0) >= 60000 { print "DEL " $0 }' names >long-deletions || return 1
+  if [ -s long-deletions ]; then
+  : >deleted-early
+  send_checked -n "$database" <long-deletions
+  fi
   }
 
   print_deletions() { # SYNC|ASYNC DATABASES
-    local mode="$1" selected="$2" database
-    for database in $selected; do
-      echo "SELECT $database" || return 1
-      if ! $indexed && allows flushdb invalid; then
-        echo "FLUSHDB $mode" || return 1
-      else
-        print_key_deletions "$database" || return 1
-      fi
-    done
+  local mode="$1" selected="$2" database
+  for database in $selected; do
+  echo "SELECT $database" || return 1
+  if ! $indexed && allows flushdb invalid; then
+  echo "FLUSHDB $mode" || return 1
+  else
+  print_key_deletions "$database" || return 1
+  fi
+  done
   } 2>errors
 
   erase() { # DATABASES
-    print_deletions ASYNC "$1" >deletions || return 1
-    send <deletions || return 1
-    while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
+  print_deletions ASYNC "$1" >deletions || return 1
+  send <deletions || return 1
+  while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
   }
 
   discard_working_copy() {
-    local copies
-    remote echo 1 >/dev/null 2>errors || return 1
-    if ! is_alone; then
-      echo 'another server has answered' >errors
-      return 1
-    fi
-    copies=$(scratch_databases remote 2>errors) || return 1
-    erase "$copies"
+  local copies
+  remote echo 1 >/dev/null 2>errors || return 1
+  if ! is_alone; then
+  echo 'another server has answered' >errors
+  return 1
+  fi
+  copies=$(scratch_databases remote 2>errors) || return 1
+  erase "$copies"
   }
 
   discard_earlier_working_copy() {
-    if ! discard_working_copy || ! remote INFO >info 2>errors; then
-      fail "The working copy of an earlier restore cannot be removed: $(cause). Fix that and restore again."
-    fi
+  if ! discard_working_copy || ! remote INFO >info 2>errors; then
+  fail "The working copy of an earlier restore cannot be removed: $(cause). Fix that and restore again."
+  fi
   }
 redis/info.sh: |
   MIB=1048576
@@ -7187,55 +7187,55 @@ redis/info.sh: |
   ENCODINGS='(hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth'
 
   field() { # NAME [INFO_FILE]
-    local name="$1" file="${2:-info}"
-    sed -n "s/^$name://p" "$file" | tr -d '\r'
+  local name="$1" file="${2:-info}"
+  sed -n "s/^$name://p" "$file" | tr -d '\r'
   }
 
   number() { field "$@" | grep . || echo 0; } # NAME [INFO_FILE]
 
   data_memory() { # INFO_FILE
-    echo $(($(number used_memory "$1") - $(number used_memory_startup "$1")))
+  echo $(($(number used_memory "$1") - $(number used_memory_startup "$1")))
   }
 
   memory_for() { # BYTES
-    local bytes="$1"
-    echo $((bytes * 11 / 10 + $(number used_memory_startup) + MIB))
+  local bytes="$1"
+  echo $((bytes * 11 / 10 + $(number used_memory_startup) + MIB))
   }
 
   databases_in() { sed -n 's/^db\([0-9]*\):.*/\1/p' "$1"; } # INFO_FILE
 
   databases() { # SERVER
-    local server="$1"
-    "$server" info keyspace >in-use || return 1
-    databases_in in-use
+  local server="$1"
+  "$server" info keyspace >in-use || return 1
+  databases_in in-use
   }
 
   scratch_databases() { # SERVER
-    local server="$1" used database
-    used=$(databases "$server") || return 1
-    for database in $used; do
-      if [ "$("$server" -n "$database" exists $SCRATCH 2>&1)" = 1 ]; then echo "$database"; fi
-    done
+  local server="$1" used database
+  used=$(databases "$server") || return 1
+  for database in $used; do
+  if [ "$("$server" -n "$database" exists $SCRATCH 2>&1)" = 1 ]; then echo "$database"; fi
+  done
   }
 
   setting() { # NAME
-    remote config get "$1" >value 2>/dev/null || return 1
-    [ -s value ] || return 1
-    sed -n 2p value
+  remote config get "$1" >value 2>/dev/null || return 1
+  [ -s value ] || return 1
+  sed -n 2p value
   }
 
   as_options() { # NAME_PATTERN
-    sed -nE "/^($1)\$/"'{
-      s/^/--/
-      N
-      /\n[-a-z0-9]+$/p
-    }'
+  sed -nE "/^($1)\$/"'{
+  s/^/--/
+  N
+  /\n[-a-z0-9]+$/p
+  }'
   }
 
   libraries() { # SERVER
-    local server="$1"
-    "$server" --no-raw function list withcode >listed || return 1
-    sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u
+  local server="$1"
+  "$server" --no-raw function list withcode >listed || return 1
+  sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u
   }
 
   minor_version() { echo "$1" | awk -F . '{ print $1 * 1000 + $2 }'; } # VERSION
@@ -7245,153 +7245,153 @@ redis/keys.sh: |
   local database, cursor, probe, scratch = unpack(ARGV)
   local function emit(line) out[#out + 1] = line end
   local function encode(...)
-    local parts = { "*" .. select("#", ...) }
-    for _, word in ipairs({ ... }) do
-      parts[#parts + 1] = "$" .. #word
-      parts[#parts + 1] = word
-    end
-    return table.concat(parts, "\r\n") .. "\r\n"
+  local parts = { "*" .. select("#", ...) }
+  for _, word in ipairs({ ... }) do
+  parts[#parts + 1] = "$" .. #word
+  parts[#parts + 1] = word
+  end
+  return table.concat(parts, "\r\n") .. "\r\n"
   end
   local function text(reply)
-    if type(reply) == "number" then return string.format("%.0f", reply) end
-    return reply.ok or reply
+  if type(reply) == "number" then return string.format("%.0f", reply) end
+  return reply.ok or reply
   end'
 
   LUA_EXPIRY='local has_expiretime = type(redis.pcall("PEXPIRETIME", "")) == "number"
   local has_field_expiry = not redis.pcall("HPEXPIRETIME", probe, "FIELDS", 1, "").err
   local function now()
-    local time = call("TIME")
-    return time[1] * 1000 + math.floor(time[2] / 1000)
+  local time = call("TIME")
+  return time[1] * 1000 + math.floor(time[2] / 1000)
   end
   local function expiry(key)
-    if has_expiretime then return math.max(call("PEXPIRETIME", key), 0) end
-    while true do
-      local before, left = now(), call("PTTL", key)
-      if left < 0 then return 0 end
-      if now() == before then return before + left end
-    end
+  if has_expiretime then return math.max(call("PEXPIRETIME", key), 0) end
+  while true do
+  local before, left = now(), call("PTTL", key)
+  if left < 0 then return 0 end
+  if now() == before then return before + left end
+  end
   end'
 
   each_key() { # SERVER LUA [DATABASES]
-    local server="$1" action="$2" selected="${3:-}" script database cursor
-    script="$LUA_OUTPUT $LUA_EXPIRY"'
+  local server="$1" action="$2" selected="${3:-}" script database cursor
+  script="$LUA_OUTPUT $LUA_EXPIRY"'
   local sampled = { string = true, list = true, set = true, zset = true, hash = true, stream = true }
   call("SELECT", database)
   local page = call("SCAN", cursor, "COUNT", 1000)
   emit(page[1])
   for _, key in ipairs(page[2]) do
-    if key ~= scratch then '"$action"' end
+  if key ~= scratch then '"$action"' end
   end
   return out'
-    if [ -z "$selected" ]; then selected=$(databases "$server") || return 1; fi
-    for database in $selected; do
-      cursor=0
-      while :; do
-        "$server" eval "$script" 0 "$database" "$cursor" "$probe" $SCRATCH >page || return 1
-        read -r cursor <page || return 1
-        tail -n +2 page || return 1
-        if [ "$cursor" = 0 ]; then break; fi
-      done
-    done
+  if [ -z "$selected" ]; then selected=$(databases "$server") || return 1; fi
+  for database in $selected; do
+  cursor=0
+  while :; do
+  "$server" eval "$script" 0 "$database" "$cursor" "$probe" $SCRATCH >page || return 1
+  read -r cursor <page || return 1
+  tail -n +2 page || return 1
+  if [ "$cursor" = 0 ]; then break; fi
+  done
+  done
   }
 
   read_value_limit() { value_limit=$(setting proto-max-bulk-len) || value_limit=; }
 
   print_restore_commands() { # SERVER
-    each_key "$1" "local limit = ${value_limit:-536870912}"'
+  each_key "$1" "local limit = ${value_limit:-536870912}"'
   local payload = call("DUMP", key)
   if payload then
-    if #payload > limit then return redis.error_reply("a value is larger than the proto-max-bulk-len of the target") end
-    if #out == 1 then emit(encode("SELECT", database)) end
-    emit(encode("RESTORE", key, text(expiry(key)), payload, "REPLACE", "ABSTTL"))
+  if #payload > limit then return redis.error_reply("a value is larger than the proto-max-bulk-len of the target") end
+  if #out == 1 then emit(encode("SELECT", database)) end
+  emit(encode("RESTORE", key, text(expiry(key)), payload, "REPLACE", "ABSTTL"))
   end'
   }
 
   AS_SAMPLE='local kind = call("TYPE", key).ok
   if not sampled[kind] then
-    sampled[kind] = true
-    local payload = call("DUMP", key)
-    if payload then emit(encode("RESTORE", probe, "1", payload, "ABSTTL")) end
+  sampled[kind] = true
+  local payload = call("DUMP", key)
+  if payload then emit(encode("RESTORE", probe, "1", payload, "ABSTTL")) end
   end'
 
   AS_RULES='if call("TYPE", key).ok == "TSDB-TYPE" then
-    local info = call("TS.INFO", key)
-    for at = 1, #info, 2 do
-      if text(info[at]) == "rules" then
-        for _, rule in ipairs(info[at + 1] or {}) do
-          local into, duration, aggregator, alignment = text(rule[1]), text(rule[2]), text(rule[3]), text(rule[4] or 0)
-          emit(encode("SELECT", database))
-          emit(encode("TS.CREATERULE", key, into, "AGGREGATION", aggregator, duration, alignment))
-        end
-      end
-    end
+  local info = call("TS.INFO", key)
+  for at = 1, #info, 2 do
+  if text(info[at]) == "rules" then
+  for _, rule in ipairs(info[at + 1] or {}) do
+  local into, duration, aggregator, alignment = text(rule[1]), text(rule[2]), text(rule[3]), text(rule[4] or 0)
+  emit(encode("SELECT", database))
+  emit(encode("TS.CREATERULE", key, into, "AGGREGATION", aggregator, duration, alignment))
+  end
+  end
+  end
   end'
 
   AS_DIGEST='local kind, ends = call("TYPE", key).ok, expiry(key)
   local sum, count = 0, 0
   local function hash(...) return redis.sha1hex(cmsgpack.pack(...)) end
   local function add(...)
-    sum = (sum + tonumber(hash(...):sub(1, 13), 16)) % 2 ^ 52
-    count = count + 1
+  sum = (sum + tonumber(hash(...):sub(1, 13), 16)) % 2 ^ 52
+  count = count + 1
   end
   local function emit_digest(at, ...) emit(text(at) .. " " .. hash(database, key, kind, ends, ...)) end
   local function named(list)
-    local map = {}
-    for i = 1, #list, 2 do map[list[i]] = list[i + 1] end
-    return map
+  local map = {}
+  for i = 1, #list, 2 do map[list[i]] = list[i + 1] end
+  return map
   end
   if kind == "string" then
-    add(call("GET", key))
+  add(call("GET", key))
   elseif kind == "list" then
-    for at = 0, call("LLEN", key) - 1, 1000 do add(at, call("LRANGE", key, at, at + 999)) end
+  for at = 0, call("LLEN", key) - 1, 1000 do add(at, call("LRANGE", key, at, at + 999)) end
   elseif kind == "zset" then
-    for at = 0, call("ZCARD", key) - 1, 1000 do
-      local scores = named(call("ZRANGE", key, at, at + 999, "WITHSCORES"))
-      for member, score in pairs(scores) do add(member, tonumber(score)) end
-    end
+  for at = 0, call("ZCARD", key) - 1, 1000 do
+  local scores = named(call("ZRANGE", key, at, at + 999, "WITHSCORES"))
+  for member, score in pairs(scores) do add(member, tonumber(score)) end
+  end
   elseif kind == "set" then
-    local part = { "0" }
-    repeat
-      part = call("SSCAN", key, part[1], "COUNT", 1000)
-      for _, member in ipairs(part[2]) do add(member) end
-    until part[1] == "0"
+  local part = { "0" }
+  repeat
+  part = call("SSCAN", key, part[1], "COUNT", 1000)
+  for _, member in ipairs(part[2]) do add(member) end
+  until part[1] == "0"
   elseif kind == "hash" then
-    local part = { "0" }
-    repeat
-      part = call("HSCAN", key, part[1], "COUNT", 1000)
-      for name, value in pairs(named(part[2])) do
-        local at = has_field_expiry and call("HPEXPIRETIME", key, "FIELDS", 1, name)[1] or -1
-        if at == -1 then
-          add(name, value)
-        elseif at > 0 then
-          emit_digest(ends > 0 and math.min(at, ends) or at, at, name, value)
-        end
-      end
-    until part[1] == "0"
+  local part = { "0" }
+  repeat
+  part = call("HSCAN", key, part[1], "COUNT", 1000)
+  for name, value in pairs(named(part[2])) do
+  local at = has_field_expiry and call("HPEXPIRETIME", key, "FIELDS", 1, name)[1] or -1
+  if at == -1 then
+  add(name, value)
+  elseif at > 0 then
+  emit_digest(ends > 0 and math.min(at, ends) or at, at, name, value)
+  end
+  end
+  until part[1] == "0"
   elseif kind == "stream" then
-    add(named(call("XINFO", "STREAM", key))["last-generated-id"])
-    for _, list in ipairs(call("XINFO", "GROUPS", key)) do
-      local group = named(list)
-      add(group.name, group.consumers, group.pending, group["last-delivered-id"])
-    end
-    local from = "-"
-    repeat
-      local entries = call("XRANGE", key, from, "+", "COUNT", 1000)
-      add(entries)
-      from = entries[1000] and "(" .. entries[1000][1]
-    until not from
+  add(named(call("XINFO", "STREAM", key))["last-generated-id"])
+  for _, list in ipairs(call("XINFO", "GROUPS", key)) do
+  local group = named(list)
+  add(group.name, group.consumers, group.pending, group["last-delivered-id"])
+  end
+  local from = "-"
+  repeat
+  local entries = call("XRANGE", key, from, "+", "COUNT", 1000)
+  add(entries)
+  from = entries[1000] and "(" .. entries[1000][1]
+  until not from
   elseif kind ~= "none" then
-    add(kind)
+  add(kind)
   end
   if count > 0 then emit_digest(ends, count, sum) end'
 
   runs_digest() {
-    local commands='TYPE _,DUMP _,PTTL _,GET _,LLEN _,LRANGE _ 0 0,ZCARD _,ZRANGE _ 0 0,SSCAN _ 0,HSCAN _ 0'
-    remote eval 'for command in string.gmatch(ARGV[1], "[^,]+") do
-    local words = {}
-    for word in string.gmatch(command, "%S+") do words[#words + 1] = word == "_" and KEYS[1] or word end
-    local reply = redis.pcall(unpack(words))
-    if type(reply) == "table" and reply.err and not reply.err:find("no such key") then return reply end
+  local commands='TYPE _,DUMP _,PTTL _,GET _,LLEN _,LRANGE _ 0 0,ZCARD _,ZRANGE _ 0 0,SSCAN _ 0,HSCAN _ 0'
+  remote eval 'for command in string.gmatch(ARGV[1], "[^,]+") do
+  local words = {}
+  for word in string.gmatch(command, "%S+") do words[#words + 1] = word == "_" and KEYS[1] or word end
+  local reply = redis.pcall(unpack(words))
+  if type(reply) == "table" and reply.err and not reply.err:find("no such key") then return reply end
   end' 1 "$probe" "$commands,XRANGE _ - +,XINFO STREAM _,XINFO GROUPS _"
   }
 redis/load.sh: |
@@ -7399,418 +7399,418 @@ redis/load.sh: |
   . "${0%/*}/../redis/compare.sh"
 
   check_target() {
-    local mode="${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}" reason
-    case $mode in
-      merge | exact) ;;
-      *) fail "The restore mode '$mode' is unknown. Use exact or merge." ;;
-    esac
-    [ -s dump ] || fail "The dump is missing or empty. Use another Backup."
-    read_target_info
-    load_dump
-    reason=$(obstacle "$(data_memory loaded)")
-    [ -z "$reason" ] || fail "$reason"
-    check_last_database
-    prepare_functions "$mode"
-    choose_reader
-    print_marker $SCRATCH 0 >mark-scratch
-    print_marker "$probe" 60000 >marker
-    find_uncopied_data
+  local mode="${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}" reason
+  case $mode in
+  merge | exact) ;;
+  *) fail "The restore mode '$mode' is unknown. Use exact or merge." ;;
+  esac
+  [ -s dump ] || fail "The dump is missing or empty. Use another Backup."
+  read_target_info
+  load_dump
+  reason=$(obstacle "$(data_memory loaded)")
+  [ -z "$reason" ] || fail "$reason"
+  check_last_database
+  prepare_functions "$mode"
+  choose_reader
+  print_marker $SCRATCH 0 >mark-scratch
+  print_marker "$probe" 60000 >marker
+  find_uncopied_data
   }
 
   read_target_info() {
-    remote INFO >info 2>errors || true
-    if [ -z "$(field role)" ]; then
-      cat info >>errors
-      fail "Cannot read INFO from the target: $(cause). $(access_advice INFO)"
-    fi
+  remote INFO >info 2>errors || true
+  if [ -z "$(field role)" ]; then
+  cat info >>errors
+  fail "Cannot read INFO from the target: $(cause). $(access_advice INFO)"
+  fi
   }
 
   load_dump() {
-    local options copies database
-    options=$(remote config get '*' 2>/dev/null | as_options "$ENCODINGS")
-    start temporary dump $options
-    copies=$(scratch_databases temporary)
-    for database in $copies; do temporary -n "$database" flushdb sync >/dev/null; done
-    temporary info >loaded
+  local options copies database
+  options=$(remote config get '*' 2>/dev/null | as_options "$ENCODINGS")
+  start temporary dump $options
+  copies=$(scratch_databases temporary)
+  for database in $copies; do temporary -n "$database" flushdb sync >/dev/null; done
+  temporary info >loaded
   }
 
   check_last_database() {
-    local last
-    last=$(databases temporary | tail -n 1)
-    remote select "${last:-0}" >/dev/null 2>errors ||
-      fail "The Backup uses database $last: $(cause). Raise the setting databases."
+  local last
+  last=$(databases temporary | tail -n 1)
+  remote select "${last:-0}" >/dev/null 2>errors ||
+  fail "The Backup uses database $last: $(cause). Raise the setting databases."
   }
 
   copy_functions() { # SERVER flush|replace
-    local server="$1" policy="$2"
-    "$server" -D '' function dump >payload || return 1
-    printf '*4\r\n'
-    bulk function
-    bulk restore
-    printf '$%d\r\n' "$(wc -c <payload)"
-    cat payload || return 1
-    printf '\r\n'
-    bulk "$policy"
+  local server="$1" policy="$2"
+  "$server" -D '' function dump >payload || return 1
+  printf '*4\r\n'
+  bulk function
+  bulk restore
+  printf '$%d\r\n' "$(wc -c <payload)"
+  cat payload || return 1
+  printf '\r\n'
+  bulk "$policy"
   }
 
   prepare_functions() { # exact|merge
-    local mode="$1" policy=replace
-    if [ "$mode" = exact ]; then policy=flush; fi
-    : >functions
-    [ -n "$(field number_of_libraries loaded)" ] || return 0
-    libraries temporary >libraries.expected
-    if [ ! -s libraries.expected ]; then
-      if [ "$mode" = merge ] || [ "$(number number_of_libraries)" = 0 ]; then return 0; fi
-    fi
-    accepts_functions || fail "The functions cannot be restored: $(cause). Allow FUNCTION LIST and FUNCTION RESTORE."
-    copy_functions temporary $policy >functions
+  local mode="$1" policy=replace
+  if [ "$mode" = exact ]; then policy=flush; fi
+  : >functions
+  [ -n "$(field number_of_libraries loaded)" ] || return 0
+  libraries temporary >libraries.expected
+  if [ ! -s libraries.expected ]; then
+  if [ "$mode" = merge ] || [ "$(number number_of_libraries)" = 0 ]; then return 0; fi
+  fi
+  accepts_functions || fail "The functions cannot be restored: $(cause). Allow FUNCTION LIST and FUNCTION RESTORE."
+  copy_functions temporary $policy >functions
   }
 
   find_uncopied_data() {
-    uncopied=
-    [ -n "$bundled" ] || return 0
-    "$program-check-rdb" dump >report
-    uncopied=$(data_outside_keys)
+  uncopied=
+  [ -n "$bundled" ] || return 0
+  "$program-check-rdb" dump >report
+  uncopied=$(data_outside_keys)
   }
 
   warn_of_unrestored_data() {
-    local expired
-    if [ -n "$uncopied" ]; then
-      warn "The module data outside keys ($uncopied), such as search indexes, was not restored." \
-        'The target kept its own. Create what is missing.'
-    fi
-    expired=$(number rdb_last_load_keys_expired loaded)
-    if [ "$expired" != 0 ]; then warn "$expired keys have expired since the backup and were not restored."; fi
+  local expired
+  if [ -n "$uncopied" ]; then
+  warn "The module data outside keys ($uncopied), such as search indexes, was not restored." \
+  'The target kept its own. Create what is missing.'
+  fi
+  expired=$(number rdb_last_load_keys_expired loaded)
+  if [ "$expired" != 0 ]; then warn "$expired keys have expired since the backup and were not restored."; fi
   }
 
   prepare_keys() {
-    read_value_limit
-    if ! print_restore_commands temporary >commands 2>errors || ! each_key temporary "$AS_DIGEST" >expected 2>errors; then
-      fail "The keys cannot be prepared: $(cause). Check that limit, and the pod's memory and disk."
-    fi
-    if has_modules loaded; then
-      prepare_module_data 2>errors || fail "The keys cannot be prepared: $(cause). Check the pod's memory and disk."
-      check_samples
-    fi
-    stop temporary
+  read_value_limit
+  if ! print_restore_commands temporary >commands 2>errors || ! each_key temporary "$AS_DIGEST" >expected 2>errors; then
+  fail "The keys cannot be prepared: $(cause). Check that limit, and the pod's memory and disk."
+  fi
+  if has_modules loaded; then
+  prepare_module_data 2>errors || fail "The keys cannot be prepared: $(cause). Check the pod's memory and disk."
+  check_samples
+  fi
+  stop temporary
   }
 
   has_modules() { [ -n "$(modules_only_in "$1" /dev/null)" ]; } # INFO_FILE
 
   prepare_module_data() {
-    each_key temporary "$AS_SAMPLE" >samples || return 1
-    if [ -s samples ]; then each_key temporary "$AS_RULES" >>commands; fi
+  each_key temporary "$AS_SAMPLE" >samples || return 1
+  if [ -s samples ]; then each_key temporary "$AS_RULES" >>commands; fi
   }
 
   check_samples() {
-    local missing
-    if [ ! -s samples ] || send <samples; then return 0; fi
-    missing=$(modules_only_in loaded info)
-    if grep -q ^OOM errors && [ -z "$missing" ]; then return 0; fi
-    fail "The target rejects the Backup's module data: $(cause)." \
-      "Load the module, in the image's version or later.${missing:+ The target lacks: $missing.}"
+  local missing
+  if [ ! -s samples ] || send <samples; then return 0; fi
+  missing=$(modules_only_in loaded info)
+  if grep -q ^OOM errors && [ -z "$missing" ]; then return 0; fi
+  fail "The target rejects the Backup's module data: $(cause)." \
+  "Load the module, in the image's version or later.${missing:+ The target lacks: $missing.}"
   }
 redis/modules.sh: |
   
   modules_only_in() { # INFO_FILE OTHER_INFO_FILE
-    local file
-    for file in "$1" "$2" "$2"; do
-      field module "$file"
-    done | sed '/^name=lua,/d; s/^name=//; s/,.*//' | sort | uniq -u | xargs
+  local file
+  for file in "$1" "$2" "$2"; do
+  field module "$file"
+  done | sed '/^name=lua,/d; s/^name=//; s/,.*//' | sort | uniq -u | xargs
   }
 
   module_records() { sed -nE 's/^\[offset ([0-9]+)\] MODULE AUX for: /\1 /p' "$1"; } # REPORT
 
   empty_server_records() {
-    start empty empty.rdb
-    in_pod empty.sock save >/dev/null
-    stop empty
-    "$program-check-rdb" empty.rdb >empty.report
-    module_records empty.report | awk -v size="$(wc -c <empty.rdb)" '
-      NR > 1 { print previous, $1 - 12 }
-      { previous = $0 }
-      END { if (NR) print previous, size - 9 }'
+  start empty empty.rdb
+  in_pod empty.sock save >/dev/null
+  stop empty
+  "$program-check-rdb" empty.rdb >empty.report
+  module_records empty.report | awk -v size="$(wc -c <empty.rdb)" '
+  NR > 1 { print previous, $1 - 12 }
+  { previous = $0 }
+  END { if (NR) print previous, size - 9 }'
   }
 
   hash_range() { # FILE OFFSET COUNT
-    local file="$1" offset="$2" count="$3"
-    tail -c +$((offset + 1)) "$file" | head -c "$count" | sha256sum
+  local file="$1" offset="$2" count="$3"
+  tail -c +$((offset + 1)) "$file" | head -c "$count" | sha256sum
   }
 
   is_empty_record() { # OFFSET NAME
-    local offset="$1" name="$2" from other to
-    while read -r from other to; do
-      [ "$other" = "$name" ] || continue
-      if [ "$(hash_range empty.rdb "$from" $((to - from)))" = "$(hash_range dump "$offset" $((to - from)))" ]; then
-        return 0
-      fi
-    done <empty.records
-    return 1
+  local offset="$1" name="$2" from other to
+  while read -r from other to; do
+  [ "$other" = "$name" ] || continue
+  if [ "$(hash_range empty.rdb "$from" $((to - from)))" = "$(hash_range dump "$offset" $((to - from)))" ]; then
+  return 0
+  fi
+  done <empty.records
+  return 1
   }
 
   data_outside_keys() {
-    local offset name
-    [ -n "$(module_records report)" ] || return 0
-    empty_server_records >empty.records
-    module_records report | while read -r offset name; do
-      if ! is_empty_record "$offset" "$name"; then echo "$name"; fi
-    done | sort -u | xargs
+  local offset name
+  [ -n "$(module_records report)" ] || return 0
+  empty_server_records >empty.records
+  module_records report | while read -r offset name; do
+  if ! is_empty_record "$offset" "$name"; then echo "$name"; fi
+  done | sort -u | xargs
   }
 redis/obstacles.sh: |
   USE_PRIMARY="Set REDIS_HOST to the primary in the application's restore Secret, or pass --parameter service."
 
   print_marker() { # KEY TTL [ABSTTL]
-    local key="$1" ttl="$2" option="${3:-}" payload
-    temporary set "$probe" 1 >/dev/null
-    payload=$(temporary --no-raw dump "$probe")
-    temporary del "$probe" >/dev/null
-    printf 'RESTORE %s %s %s %s\n' "$key" "$ttl" "$payload" "$option"
+  local key="$1" ttl="$2" option="${3:-}" payload
+  temporary set "$probe" 1 >/dev/null
+  payload=$(temporary --no-raw dump "$probe")
+  temporary del "$probe" >/dev/null
+  printf 'RESTORE %s %s %s %s\n' "$key" "$ttl" "$payload" "$option"
   }
 
   accepts_basic_commands() {
-    remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0
+  remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0
   } >/dev/null 2>errors
 
   accepts_restore() { print_marker "$probe" 1 ABSTTL | remote --pipe >/dev/null 2>errors; }
 
   accepts_functions() {
-    libraries remote >/dev/null 2>errors || return 1
-    remote function restore invalid >errors 2>&1 || grep -qiE '^OOM|payload' errors
+  libraries remote >/dev/null 2>errors || return 1
+  remote function restore invalid >errors 2>&1 || grep -qiE '^OOM|payload' errors
   }
 
   reads_format_of_image() {
-    local theirs
-    theirs=$(field "${program}_version")
-    [ "$(minor_version "$version")" -le "$(minor_version "${theirs:-7.2}")" ]
+  local theirs
+  theirs=$(field "${program}_version")
+  [ "$(minor_version "$version")" -le "$(minor_version "${theirs:-7.2}")" ]
   }
 
   explain_rejected_restore() {
-    local theirs
-    if grep -q ^OOM errors && reads_format_of_image; then return 0; fi
-    if [ -n "$(field valkey_version)" ]; then
-      theirs="Valkey $(field valkey_version)"
-    else
-      theirs="Redis $(field redis_version)"
-    fi
-    case $(cause) in
-      OOM* | *"payload version"*)
-        echo "$theirs does not accept data from the image's $product $version. $(image_advice "the server's image")"
-        ;;
-      *) printf '%s\n' "The server rejects RESTORE: $(cause). Allow it for all keys." ;;
-    esac
+  local theirs
+  if grep -q ^OOM errors && reads_format_of_image; then return 0; fi
+  if [ -n "$(field valkey_version)" ]; then
+  theirs="Valkey $(field valkey_version)"
+  else
+  theirs="Redis $(field redis_version)"
+  fi
+  case $(cause) in
+  OOM* | *"payload version"*)
+  echo "$theirs does not accept data from the image's $product $version. $(image_advice "the server's image")"
+  ;;
+  *) printf '%s\n' "The server rejects RESTORE: $(cause). Allow it for all keys." ;;
+  esac
   }
 
   obstacle() { # BYTES
-    local bytes="$1" limit needed
-    limit=$(number maxmemory)
-    needed=$(memory_for "$bytes")
-    if [ "$(field repl_backlog_active)" = 1 ]; then needed=$((needed + $(number repl_backlog_size))); fi
-    if [ "$(field cluster_enabled)" = 1 ]; then
-      echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
-    elif ! is_alone; then
-      echo "The address leads to several servers. $USE_PRIMARY"
-    elif [ "$(field role)" != master ]; then
-      echo "The server is a replica. $USE_PRIMARY"
-    elif [ "$limit" -gt 0 ] && [ "$needed" -gt "$limit" ]; then
-      echo "The data needs about $((needed / MIB + 1)) MiB, but maxmemory is $((limit / MIB)) MiB," \
-        "so the policy $(field maxmemory_policy) would lose keys. Raise maxmemory."
-    elif ! accepts_basic_commands; then
-      printf '%s\n' "The server rejects a command: $(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
-    elif ! accepts_restore; then
-      explain_rejected_restore
-    fi
+  local bytes="$1" limit needed
+  limit=$(number maxmemory)
+  needed=$(memory_for "$bytes")
+  if [ "$(field repl_backlog_active)" = 1 ]; then needed=$((needed + $(number repl_backlog_size))); fi
+  if [ "$(field cluster_enabled)" = 1 ]; then
+  echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
+  elif ! is_alone; then
+  echo "The address leads to several servers. $USE_PRIMARY"
+  elif [ "$(field role)" != master ]; then
+  echo "The server is a replica. $USE_PRIMARY"
+  elif [ "$limit" -gt 0 ] && [ "$needed" -gt "$limit" ]; then
+  echo "The data needs about $((needed / MIB + 1)) MiB, but maxmemory is $((limit / MIB)) MiB," \
+  "so the policy $(field maxmemory_policy) would lose keys. Raise maxmemory."
+  elif ! accepts_basic_commands; then
+  printf '%s\n' "The server rejects a command: $(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
+  elif ! accepts_restore; then
+  explain_rejected_restore
+  fi
   }
 redis/overwrite.sh: |
   
   can_queue() { # COMMAND_FILE...
-    local bytes keys queue before after missing
-    bytes=$(cat "$@" | wc -c)
-    keys=$(key_count info loaded)
-    queue=$((bytes * 2 + keys * 400))
-    before=$(data_memory info)
-    after=$(data_memory loaded)
-    missing=$(missing_memory $(((before > after ? before : after) + queue)))
-    unqueued=
-    if [ $queue -ge $((1024 * MIB)) ]; then
-      unqueued='the Backup is too large for one transaction'
-    elif ! has_transactions; then
-      unqueued='it rejects a transaction'
-    elif [ "$missing" != 0 ]; then
-      unqueued="it lacks $missing MiB of memory for one transaction"
-    fi
-    [ -z "$unqueued" ]
+  local bytes keys queue before after missing
+  bytes=$(cat "$@" | wc -c)
+  keys=$(key_count info loaded)
+  queue=$((bytes * 2 + keys * 400))
+  before=$(data_memory info)
+  after=$(data_memory loaded)
+  missing=$(missing_memory $(((before > after ? before : after) + queue)))
+  unqueued=
+  if [ $queue -ge $((1024 * MIB)) ]; then
+  unqueued='the Backup is too large for one transaction'
+  elif ! has_transactions; then
+  unqueued='it rejects a transaction'
+  elif [ "$missing" != 0 ]; then
+  unqueued="it lacks $missing MiB of memory for one transaction"
+  fi
+  [ -z "$unqueued" ]
   }
 
   check_overwrite() {
-    if [ "${ERASE_FIRST:-}" = true ] || [ "$(key_count info)" = 0 ] || can_queue commands functions; then return 0; fi
-    fail "The server $hindrance, and $unqueued." \
-      'Its keys would have to be erased first, and a killed restore would lose them.' \
-      'Fix either cause, or take a backup and restore with --parameter eraseFirst=true.'
+  if [ "${ERASE_FIRST:-}" = true ] || [ "$(key_count info)" = 0 ] || can_queue commands functions; then return 0; fi
+  fail "The server $hindrance, and $unqueued." \
+  'Its keys would have to be erased first, and a killed restore would lose them.' \
+  'Fix either cause, or take a backup and restore with --parameter eraseFirst=true.'
   }
 
   copy_previous_data() {
-    print_restore_commands "$reader" >previous || return 1
-    each_key "$reader" "$AS_RULES" >>previous || return 1
-    each_key "$reader" "$AS_DIGEST" >previous.digests || return 1
-    if [ -s functions ]; then copy_functions "$reader" flush; fi >previous.functions
+  print_restore_commands "$reader" >previous || return 1
+  each_key "$reader" "$AS_RULES" >>previous || return 1
+  each_key "$reader" "$AS_DIGEST" >previous.digests || return 1
+  if [ -s functions ]; then copy_functions "$reader" flush; fi >previous.functions
   } 2>errors
 
   set_aside() {
-    if ! open_target || ! copy_previous_data; then
-      fail "The server $hindrance, and its keys cannot be saved in the pod: $(cause). Fix that, or empty the server."
-    fi
-    stop temporary
+  if ! open_target || ! copy_previous_data; then
+  fail "The server $hindrance, and its keys cannot be saved in the pod: $(cause). Fix that, or empty the server."
+  fi
+  stop temporary
   }
 
   overwrite() { # COMMAND_FILE...
-    local used
-    used=$(databases remote 2>errors) || return 1
-    if $flushes_all; then echo 'FLUSHALL SYNC'; fi >flush
-    if can_queue "$@"; then
-      stage partly-changed "$EITHER"
-      print_deletions SYNC "$used" >deletions || return 1
-      uninterrupted transaction deletions flush "$@"
-    else
-      if [ -n "$used" ]; then remark note "The restore was not atomic, because the server $hindrance."; fi
-      echo "The server $hindrance. Until the restore ends, only this pod has the previous keys." >&2
-      stage partly-changed "The target was changed: its previous keys were erased first, because it $hindrance." \
-        'Restore again to finish, or restore the latest Backup of those keys.'
-      erase "$used" || return 1
-      cat flush "$@" | send
-    fi
+  local used
+  used=$(databases remote 2>errors) || return 1
+  if $flushes_all; then echo 'FLUSHALL SYNC'; fi >flush
+  if can_queue "$@"; then
+  stage partly-changed "$EITHER"
+  print_deletions SYNC "$used" >deletions || return 1
+  uninterrupted transaction deletions flush "$@"
+  else
+  if [ -n "$used" ]; then remark note "The restore was not atomic, because the server $hindrance."; fi
+  echo "The server $hindrance. Until the restore ends, only this pod has the previous keys." >&2
+  stage partly-changed "The target was changed: its previous keys were erased first, because it $hindrance." \
+  'Restore again to finish, or restore the latest Backup of those keys.'
+  erase "$used" || return 1
+  cat flush "$@" | send
+  fi
   }
 
   put_back() {
-    if was_aborted && [ ! -e deleted-early ]; then
-      stage unchanged
-    elif has_keys previous.digests && send <previous.functions; then
-      stage unchanged
-    elif overwrite previous previous.functions; then
-      if has_keys previous.digests; then
-        stage unchanged 'Its previous keys were put back. The target was not changed.'
-      else
-        stage partly-changed 'Its previous keys were put back, but some may have changed since.'
-      fi
-      if [ "$snapshots" = on ] || $flushes_all; then remote bgsave schedule; fi
-    else
-      stage "$(current_outcome)" "Putting the previous keys back failed. $(current_state)"
-    fi
+  if was_aborted && [ ! -e deleted-early ]; then
+  stage unchanged
+  elif has_keys previous.digests && send <previous.functions; then
+  stage unchanged
+  elif overwrite previous previous.functions; then
+  if has_keys previous.digests; then
+  stage unchanged 'Its previous keys were put back. The target was not changed.'
+  else
+  stage partly-changed 'Its previous keys were put back, but some may have changed since.'
+  fi
+  if [ "$snapshots" = on ] || $flushes_all; then remote bgsave schedule; fi
+  else
+  stage "$(current_outcome)" "Putting the previous keys back failed. $(current_state)"
+  fi
   }
 redis/persistence.sh: |
   
   find_snapshot_rules() {
-    local rules
-    flushes_all=false
-    if rules=$(setting save); then
-      if [ -n "$rules" ]; then snapshots=on; else snapshots=off; fi
-    elif [ "$(number rdb_saves)" -gt 0 ]; then
-      snapshots=on
-    else
-      snapshots=unknown
-      if [ "$(field aof_enabled)" != 1 ] && ! $indexed && allows flushall invalid; then flushes_all=true; fi
-    fi
+  local rules
+  flushes_all=false
+  if rules=$(setting save); then
+  if [ -n "$rules" ]; then snapshots=on; else snapshots=off; fi
+  elif [ "$(number rdb_saves)" -gt 0 ]; then
+  snapshots=on
+  else
+  snapshots=unknown
+  if [ "$(field aof_enabled)" != 1 ] && ! $indexed && allows flushall invalid; then flushes_all=true; fi
+  fi
   }
 
   wait_before_flush() {
-    if $flushes_all; then sleep 1; fi
+  if $flushes_all; then sleep 1; fi
   }
 
   notice_snapshot_of_flush() {
-    $flushes_all || return 0
-    remote info persistence >after || return 0
-    if [ "$(field rdb_last_save_time after)" != "$(field rdb_last_save_time)" ]; then snapshots=on; fi
+  $flushes_all || return 0
+  remote info persistence >after || return 0
+  if [ "$(field rdb_last_save_time after)" != "$(field rdb_last_save_time)" ]; then snapshots=on; fi
   }
 
   refresh_info() {
-    local advice='Check its memory limit and restore again.'
-    remote INFO >now 2>errors || fail "The target stopped answering before it had saved the keys: $(cause). $advice"
-    [ "$(field run_id now)" = "$(field run_id)" ] ||
-      fail "The target restarted before it had saved the keys, or another server has answered. $advice"
+  local advice='Check its memory limit and restore again.'
+  remote INFO >now 2>errors || fail "The target stopped answering before it had saved the keys: $(cause). $advice"
+  [ "$(field run_id now)" = "$(field run_id)" ] ||
+  fail "The target restarted before it had saved the keys, or another server has answered. $advice"
   }
 
   wait_while() { # FIELD_PATTERN
-    while refresh_info && grep -qE "^($1):1" now; do sleep 0.1; done
+  while refresh_info && grep -qE "^($1):1" now; do sleep 0.1; done
   }
 
   save_in_background() { # COMMAND PROGRESS_FIELD STATUS_FIELD
-    local command="$1" progress="$2" result="$3"
-    while :; do
-      wait_while '(rdb_bgsave|aof_rewrite|module_fork)_in_progress'
-      if remote "$command" >reply 2>errors; then break; fi
-      grep -qE 'already in progress|child process is active' errors || return 1
-    done
-    if grep -q scheduled reply; then
-      while refresh_info && [ "$(field aof_rewrite_scheduled now)" = 1 ] && [ "$(field "$result" now)" = ok ]; do
-        sleep 0.1
-      done
-    fi
-    wait_while "$progress"
-    if [ "$(field "$result" now)" != ok ]; then
-      echo "$command failed; see the server's log" >errors
-      return 1
-    fi
+  local command="$1" progress="$2" result="$3"
+  while :; do
+  wait_while '(rdb_bgsave|aof_rewrite|module_fork)_in_progress'
+  if remote "$command" >reply 2>errors; then break; fi
+  grep -qE 'already in progress|child process is active' errors || return 1
+  done
+  if grep -q scheduled reply; then
+  while refresh_info && [ "$(field aof_rewrite_scheduled now)" = 1 ] && [ "$(field "$result" now)" = ok ]; do
+  sleep 0.1
+  done
+  fi
+  wait_while "$progress"
+  if [ "$(field "$result" now)" != ok ]; then
+  echo "$command failed; see the server's log" >errors
+  return 1
+  fi
   }
 
   save_snapshot() {
-    if [ "$(field rdb_changes_since_last_save now)" = 0 ]; then return 0; fi
-    save_in_background BGSAVE rdb_bgsave_in_progress rdb_last_bgsave_status
+  if [ "$(field rdb_changes_since_last_save now)" = 0 ]; then return 0; fi
+  save_in_background BGSAVE rdb_bgsave_in_progress rdb_last_bgsave_status
   }
 
   sync_append_only_file() {
-    printf 'DEL %s\nWAITAOF 1 0 3000\n' "$probe" | cat marker - | send_checked || true
-    if [ "$(xargs <reply 2>/dev/null)" = "OK 1 1 0" ]; then return 0; fi
-    save_in_background BGREWRITEAOF aof_rewrite_in_progress aof_last_bgrewrite_status
+  printf 'DEL %s\nWAITAOF 1 0 3000\n' "$probe" | cat marker - | send_checked || true
+  if [ "$(xargs <reply 2>/dev/null)" = "OK 1 1 0" ]; then return 0; fi
+  save_in_background BGREWRITEAOF aof_rewrite_in_progress aof_last_bgrewrite_status
   }
 
   persist() {
-    local restored='The keys were restored, but'
-    unsaved=
-    refresh_info
-    if [ "$snapshots" = on ] && ! save_snapshot; then
-      if [ "$(field aof_enabled now)" = 0 ]; then
-        unsaved="$restored are not on disk: $(cause). A restart loses them until a snapshot succeeds. \
+  local restored='The keys were restored, but'
+  unsaved=
+  refresh_info
+  if [ "$snapshots" = on ] && ! save_snapshot; then
+  if [ "$(field aof_enabled now)" = 0 ]; then
+  unsaved="$restored are not on disk: $(cause). A restart loses them until a snapshot succeeds. \
   Run BGSAVE as an administrator."
-      elif [ "$(field rdb_last_bgsave_status now)" != ok ]; then
-        unsaved="$restored the target cannot write its snapshot and may reject writes. See the server's log."
-      fi
-    fi
-    if [ "$(field aof_enabled now)" = 1 ]; then
-      if ! sync_append_only_file; then
-        unsaved="$restored may not be on disk yet. WAITAOF did not confirm them, and a rewrite was not possible: \
+  elif [ "$(field rdb_last_bgsave_status now)" != ok ]; then
+  unsaved="$restored the target cannot write its snapshot and may reject writes. See the server's log."
+  fi
+  fi
+  if [ "$(field aof_enabled now)" = 1 ]; then
+  if ! sync_append_only_file; then
+  unsaved="$restored may not be on disk yet. WAITAOF did not confirm them, and a rewrite was not possible: \
   $(cause). Run BGREWRITEAOF as an administrator."
-      fi
-    elif [ "$snapshots" = off ]; then
-      unsaved="$restored are not on disk, because the target has persistence turned off. A restart loses them."
-    elif [ "$snapshots" = unknown ]; then
-      unsaved="$restored are not on disk. The target rejects CONFIG GET, so the restore cannot tell whether it should \
+  fi
+  elif [ "$snapshots" = off ]; then
+  unsaved="$restored are not on disk, because the target has persistence turned off. A restart loses them."
+  elif [ "$snapshots" = unknown ]; then
+  unsaved="$restored are not on disk. The target rejects CONFIG GET, so the restore cannot tell whether it should \
   have snapshots. If it should, run BGSAVE."
-    fi
+  fi
   }
 redis/pod.sh: |
   
   find_programs() {
-    if command -v valkey-server >/dev/null; then
-      program=valkey
-      product=Valkey
-    else
-      program=redis
-      product=Redis
-    fi
-    server_path=$(command -v $program-server) ||
-      fail 'The image has neither redis-server nor valkey-server.' \
-        "Set the BackupClass parameter image to the server's image."
-    version=$("$server_path" --version | sed 's/.* v=\([0-9.]*\).*/\1/')
+  if command -v valkey-server >/dev/null; then
+  program=valkey
+  product=Valkey
+  else
+  program=redis
+  product=Redis
+  fi
+  server_path=$(command -v $program-server) ||
+  fail 'The image has neither redis-server nor valkey-server.' \
+  "Set the BackupClass parameter image to the server's image."
+  version=$("$server_path" --version | sed 's/.* v=\([0-9.]*\).*/\1/')
   }
 
   find_bundled_modules() {
-    local module
-    bundled=
-    for module in "${server_path%/bin/*}"/lib/redis/modules/*.so /usr/lib/valkey/*.so; do
-      if [ -f "$module" ] && launch trial none --loadmodule "$module"; then
-        bundled="$bundled --loadmodule $module"
-      fi
-      stop trial
-    done
+  local module
+  bundled=
+  for module in "${server_path%/bin/*}"/lib/redis/modules/*.so /usr/lib/valkey/*.so; do
+  if [ -f "$module" ] && launch trial none --loadmodule "$module"; then
+  bundled="$bundled --loadmodule $module"
+  fi
+  stop trial
+  done
   }
 
   in_pod() { env -u REDISCLI_AUTH "$program-cli" -e -s "$@"; } # SOCKET COMMAND...
@@ -7818,45 +7818,45 @@ redis/pod.sh: |
   temporary() { in_pod temporary.sock "$@"; } # COMMAND...
 
   launch() { # NAME RDB_FILE [OPTION...]
-    local name="$1" file="$2" pid
-    shift 2
-    "$server_path" --port 0 --unixsocket "$name.sock" --dbfilename "$file" --save "" --databases 1024 "$@" \
-      >"$name.log" 2>&1 &
-    pid=$!
-    echo $pid >"$name.pid"
-    until in_pod "$name.sock" dbsize >/dev/null 2>&1; do
-      if ! kill -0 $pid 2>/dev/null; then
-        rm "$name.pid"
-        cat "$name.log" >&2
-        sed -nE '/WARNING|Server initialized|oO0|Redis version|Configuration loaded| # </d
-          s/^[0-9]*:[A-Z] [^#]* # (.* -> )?//p' "$name.log" >errors
-        return 1
-      fi
-      sleep 0.02
-    done
+  local name="$1" file="$2" pid
+  shift 2
+  "$server_path" --port 0 --unixsocket "$name.sock" --dbfilename "$file" --save "" --databases 1024 "$@" \
+  >"$name.log" 2>&1 &
+  pid=$!
+  echo $pid >"$name.pid"
+  until in_pod "$name.sock" dbsize >/dev/null 2>&1; do
+  if ! kill -0 $pid 2>/dev/null; then
+  rm "$name.pid"
+  cat "$name.log" >&2
+  sed -nE '/WARNING|Server initialized|oO0|Redis version|Configuration loaded| # </d
+  s/^[0-9]*:[A-Z] [^#]* # (.* -> )?//p' "$name.log" >errors
+  return 1
+  fi
+  sleep 0.02
+  done
   }
 
   try_start() { # NAME RDB_FILE [OPTION...]
-    launch "$@" $bundled
+  launch "$@" $bundled
   }
 
   start() { # NAME RDB_FILE [OPTION...]
-    try_start "$@" ||
-      fail "$product $version cannot load the dump: $(cause). Check the pod's memory, or use another Backup." \
-        "If the dump needs another version or a module: $(image_advice 'an image that has it')"
+  try_start "$@" ||
+  fail "$product $version cannot load the dump: $(cause). Check the pod's memory, or use another Backup." \
+  "If the dump needs another version or a module: $(image_advice 'an image that has it')"
   }
 
   stop() { # NAME
-    local name="$1" pid
-    read -r pid <"$name.pid" || return 0
-    rm "$name.pid"
-    kill -9 "$pid" || true
-    wait "$pid" || true
+  local name="$1" pid
+  read -r pid <"$name.pid" || return 0
+  rm "$name.pid"
+  kill -9 "$pid" || true
+  wait "$pid" || true
   } 2>/dev/null
 
   stop_all() {
-    local file
-    for file in *.pid; do stop "${file%.pid}"; done
+  local file
+  for file in *.pid; do stop "${file%.pid}"; done
   }
 redis/report.sh: |
   . "${0%/*}/../shared/fail.sh"
@@ -7866,29 +7866,29 @@ redis/report.sh: |
   one_line() { printf %s "$*" | tr '\n' ' '; } # TEXT...
 
   write_failure() { # TEXT
-    if [ "$step" = restore ]; then
-      set_cause "$1"
-    else
-      publish_failure "$(one_line "$1")"
-    fi
+  if [ "$step" = restore ]; then
+  set_cause "$1"
+  else
+  publish_failure "$(one_line "$1")"
+  fi
   }
 
   warn() { # TEXT...
-    if [ "$step" = restore ]; then
-      remark warning "$@"
-    else
-      printf 'warning: %s\n' "$(one_line "$@")" | tee -a "$log" >&2
-    fi
+  if [ "$step" = restore ]; then
+  remark warning "$@"
+  else
+  printf 'warning: %s\n' "$(one_line "$@")" | tee -a "$log" >&2
+  fi
   }
 
   cause() {
-    tr -d '\r' <errors | sed -n '/./{s/, with args beginning.*//; s/\.$//; p; q;}' | cut -c -200
+  tr -d '\r' <errors | sed -n '/./{s/, with args beginning.*//; s/\.$//; p; q;}' | cut -c -200
   }
 
   image_advice() { # IMAGE
-    local image="$1" override=', and run again with --parameter image=IMAGE'
-    if [ "$step" = dump ]; then override=; fi
-    echo "Set the BackupClass parameter image to $image$override."
+  local image="$1" override=', and run again with --parameter image=IMAGE'
+  if [ "$step" = dump ]; then override=; fi
+  echo "Set the BackupClass parameter image to $image$override."
   }
 redis/restore.sh: |
   #!/bin/sh
@@ -7905,59 +7905,59 @@ redis/restore.sh: |
   UNSAVED='The target was changed, and the restored keys may not be on disk.'
 
   resolve_destination() {
-    set_up restore
-    find_server
-    [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's Secret."
-    require_target_server "$REDIS_HOST" "${REDIS_PORT:-}"
-    report_destination "all databases on $REDIS_HOST:${REDIS_PORT:-6379}"
+  set_up restore
+  find_server
+  [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's Secret."
+  require_target_server "$REDIS_HOST" "${REDIS_PORT:-}"
+  report_destination "all databases on $REDIS_HOST:${REDIS_PORT:-6379}"
   }
 
   check_destination() {
-    read_limits
-    check_target
-    check_container_memory
-    find_indexes "$uncopied"
-    discard_earlier_working_copy
-    find_snapshot_rules
-    check_volume
+  read_limits
+  check_target
+  check_container_memory
+  find_indexes "$uncopied"
+  discard_earlier_working_copy
+  find_snapshot_rules
+  check_volume
   }
 
   load_backup() {
-    if can_swap; then load_and_swap; else load_in_place; fi
-    on_failure report_unsaved
-    stage restored "$UNSAVED"
-    persist
-    if [ -n "$unsaved" ]; then warn "$unsaved"; fi
-    warn_of_unrestored_data
+  if can_swap; then load_and_swap; else load_in_place; fi
+  on_failure report_unsaved
+  stage restored "$UNSAVED"
+  persist
+  if [ -n "$unsaved" ]; then warn "$unsaved"; fi
+  warn_of_unrestored_data
   }
 
   report_unsaved() { was_cancelled || stage partly-changed "$UNSAVED"; }
 
   load_and_swap() {
-    plan_swap
-    prepare_keys
-    leftover="The databases $spares may hold a working copy, which the next restore removes."
+  plan_swap
+  prepare_keys
+  leftover="The databases $spares may hold a working copy, which the next restore removes."
 
-    on_failure abandon_swap
-    stage unchanged "The target's keys were not changed. $leftover"
-    load_into_spares
-    confirm_keys expected "$spares"
+  on_failure abandon_swap
+  stage unchanged "The target's keys were not changed. $leftover"
+  load_into_spares
+  confirm_keys expected "$spares"
 
-    uninterrupted swap_in
-    discard_previous_keys
+  uninterrupted swap_in
+  discard_previous_keys
   }
 
   load_in_place() {
-    prepare_keys
-    check_overwrite
-    set_aside
+  prepare_keys
+  check_overwrite
+  set_aside
 
-    wait_before_flush
-    on_failure put_back
-    overwrite commands functions || fail "Copying the keys failed: $(cause). Fix that and restore again."
-    confirm_keys expected
-    confirm_functions
-    notice_snapshot_of_flush
+  wait_before_flush
+  on_failure put_back
+  overwrite commands functions || fail "Copying the keys failed: $(cause). Fix that and restore again."
+  confirm_keys expected
+  confirm_functions
+  notice_snapshot_of_flush
   }
 
   run_restore
@@ -7965,109 +7965,109 @@ redis/room.sh: |
   . "${0%/*}/../shared/capacity.sh"
 
   read_limits() {
-    read_capacity
-    memory_limit=${SERVER_MEMORY:-0}
-    capacity=${stated_capacity:-$declared_capacity}
-    if [ "$REDIS_HOST" != "${OWN_REDIS_HOST:-${DB_HOST:-}}" ]; then
-      memory_limit=0
-      capacity=$stated_capacity
-    fi
+  read_capacity
+  memory_limit=${SERVER_MEMORY:-0}
+  capacity=${stated_capacity:-$declared_capacity}
+  if [ "$REDIS_HOST" != "${OWN_REDIS_HOST:-${DB_HOST:-}}" ]; then
+  memory_limit=0
+  capacity=$stated_capacity
+  fi
   }
 
   key_count() { # INFO_FILE...
-    awk -F '[=,]' '
-      /^db[0-9]+:/ { keys += $2 }
-      END { printf "%.0f\n", keys }' "$@"
+  awk -F '[=,]' '
+  /^db[0-9]+:/ { keys += $2 }
+  END { printf "%.0f\n", keys }' "$@"
   }
 
   as_shortage() { # BYTES
-    local bytes="$1"
-    if [ "$bytes" -gt 0 ]; then echo $((bytes / MIB + 1)); else echo 0; fi
+  local bytes="$1"
+  if [ "$bytes" -gt 0 ]; then echo $((bytes / MIB + 1)); else echo 0; fi
   }
 
   missing_memory() { # BYTES
-    local needed limit short=0
-    needed=$(memory_for "$1")
-    for limit in "$(number maxmemory)" "$(number total_system_memory)" "$memory_limit"; do
-      if [ "$limit" != 0 ] && [ $((needed - limit)) -gt $short ]; then short=$((needed - limit)); fi
-    done
-    if [ $short -gt 0 ]; then short=$((short + MIB)); fi
-    as_shortage $short
+  local needed limit short=0
+  needed=$(memory_for "$1")
+  for limit in "$(number maxmemory)" "$(number total_system_memory)" "$memory_limit"; do
+  if [ "$limit" != 0 ] && [ $((needed - limit)) -gt $short ]; then short=$((needed - limit)); fi
+  done
+  if [ $short -gt 0 ]; then short=$((short + MIB)); fi
+  as_shortage $short
   }
 
   missing_disk() { # swap|in-place
-    local method="$1" new peak keys needed=0
-    if [ -z "$capacity" ]; then
-      echo 0
-      return 0
-    fi
-    new=$(stat -Lc %s dump)
-    peak=$new
-    if [ "$method" = swap ]; then peak=$((old_bytes + new)); fi
-    if [ "$snapshots" != off ]; then needed=$(((old_bytes > peak ? old_bytes : peak) + peak)); fi
-    if [ "$(field aof_enabled)" = 1 ]; then
-      keys=$(key_count loaded info)
-      needed=$((needed + $(number aof_current_size) + new + 100 * keys + peak))
-    fi
-    as_shortage $((needed * 11 / 10 - capacity))
+  local method="$1" new peak keys needed=0
+  if [ -z "$capacity" ]; then
+  echo 0
+  return 0
+  fi
+  new=$(stat -Lc %s dump)
+  peak=$new
+  if [ "$method" = swap ]; then peak=$((old_bytes + new)); fi
+  if [ "$snapshots" != off ]; then needed=$(((old_bytes > peak ? old_bytes : peak) + peak)); fi
+  if [ "$(field aof_enabled)" = 1 ]; then
+  keys=$(key_count loaded info)
+  needed=$((needed + $(number aof_current_size) + new + 100 * keys + peak))
+  fi
+  as_shortage $((needed * 11 / 10 - capacity))
   }
 
   check_container_memory() {
-    local needed
-    needed=$(number used_memory loaded)
-    if [ "$memory_limit" = 0 ] || [ "$needed" -lt "$memory_limit" ]; then return 0; fi
-    fail "The data needs more than $((needed / MIB)) MiB," \
-      "but the server's container is limited to $((memory_limit / MIB)) MiB. Raise its memory limit."
+  local needed
+  needed=$(number used_memory loaded)
+  if [ "$memory_limit" = 0 ] || [ "$needed" -lt "$memory_limit" ]; then return 0; fi
+  fail "The data needs more than $((needed / MIB)) MiB," \
+  "but the server's container is limited to $((memory_limit / MIB)) MiB. Raise its memory limit."
   }
 
   check_volume() {
-    local missing
-    if [ -z "$capacity" ]; then echo "$UNKNOWN_CAPACITY" >&2; fi
-    old_bytes=$(data_memory info)
-    missing=$(missing_disk swap)
-    if [ "$missing" != 0 ] && snapshot snapshot; then
-      old_bytes=$(stat -Lc %s snapshot)
-      rm snapshot
-    fi
-    missing=$(missing_disk in-place)
-    [ "$missing" = 0 ] ||
-      fail "The server's volume of $((capacity / MIB)) MiB cannot hold its files during the restore:" \
-        "$missing MiB are missing. Enlarge the volume. If it is larger, state its size with --parameter capacity=SIZE."
+  local missing
+  if [ -z "$capacity" ]; then echo "$UNKNOWN_CAPACITY" >&2; fi
+  old_bytes=$(data_memory info)
+  missing=$(missing_disk swap)
+  if [ "$missing" != 0 ] && snapshot snapshot; then
+  old_bytes=$(stat -Lc %s snapshot)
+  rm snapshot
+  fi
+  missing=$(missing_disk in-place)
+  [ "$missing" = 0 ] ||
+  fail "The server's volume of $((capacity / MIB)) MiB cannot hold its files during the restore:" \
+  "$missing MiB are missing. Enlarge the volume. If it is larger, state its size with --parameter capacity=SIZE."
   }
 redis/session.sh: |
   . "${0%/*}/../shared/one-server.sh"
 
   survey() { # DIRECTORY
-    local directory="$1"
-    rm -rf "$directory"
-    mkdir "$directory"
-    for _ in $(seq 20); do
-      remote INFO 2>/dev/null || break
-      echo END
-    done | awk -v prefix="$directory/server-" '
-      /^run_id:/ {
-        id = substr($0, 8)
-        sub(/\r/, "", id)
-      }
-      $0 != "END" { text = text $0 "\n" }
-      $0 == "END" {
-        file = prefix id
-        printf "%s", text >file
-        close(file)
-        text = id = ""
-      }'
+  local directory="$1"
+  rm -rf "$directory"
+  mkdir "$directory"
+  for _ in $(seq 20); do
+  remote INFO 2>/dev/null || break
+  echo END
+  done | awk -v prefix="$directory/server-" '
+  /^run_id:/ {
+  id = substr($0, 8)
+  sub(/\r/, "", id)
+  }
+  $0 != "END" { text = text $0 "\n" }
+  $0 == "END" {
+  file = prefix id
+  printf "%s", text >file
+  close(file)
+  text = id = ""
+  }'
   }
 
   is_alone() {
-    survey reached
-    [ "$(ls reached)" = "server-$(field run_id)" ]
+  survey reached
+  [ "$(ls reached)" = "server-$(field run_id)" ]
   }
 
   print_check() {
-    local script="local info = redis.call('INFO', 'server') .. redis.call('INFO', 'replication')"
-    script="$script if info:find('run_id:' .. ARGV[1], 1, true) and info:find('role:master') then return 1 end"
-    printf 'EVAL "%s return {err = ARGV[2]}" 0 "%s" OTHERSERVER\n' "$script" "$(field run_id)"
-    printf 'WAIT 0 0\nminutehand-checked\n'
+  local script="local info = redis.call('INFO', 'server') .. redis.call('INFO', 'replication')"
+  script="$script if info:find('run_id:' .. ARGV[1], 1, true) and info:find('role:master') then return 1 end"
+  printf 'EVAL "%s return {err = ARGV[2]}" 0 "%s" OTHERSERVER\n' "$script" "$(field run_id)"
+  printf 'WAIT 0 0\nminutehand-checked\n'
   }
 
   check_has_ended() { grep -q minutehand-checked answer; }
@@ -8075,40 +8075,40 @@ redis/session.sh: |
   check_has_failed() { sed '/minutehand-checked/q' answer | grep -qE 'OTHERSERVER|WAIT cannot|^(LOADING|BUSY) '; }
 
   print_after_check() {
-    print_check
-    until check_has_ended; do
-      printf '%132000s' '' | tr ' ' '\n' || return 1
-      sleep 0.01
-    done
-    if ! check_has_failed; then cat; fi
+  print_check
+  until check_has_ended; do
+  printf '%132000s' '' | tr ' ' '\n' || return 1
+  sleep 0.01
+  done
+  if ! check_has_failed; then cat; fi
   }
 
   send_once() { # [OPTION...]
-    : >answer
-    print_after_check 2>/dev/null | remote "$@" >>answer 2>&1 || true
-    ! check_has_failed
+  : >answer
+  print_after_check 2>/dev/null | remote "$@" >>answer 2>&1 || true
+  ! check_has_failed
   }
 
   send_checked() { # [OPTION...]
-    until_reached true send_once "$@" 2>reply || return 1
-    if ! check_has_ended; then
-      cp answer reply
-      return 1
-    fi
-    awk '
-      is_after_check { print }
-      /minutehand-checked/ { is_after_check = 1 }' answer >reply
+  until_reached true send_once "$@" 2>reply || return 1
+  if ! check_has_ended; then
+  cp answer reply
+  return 1
+  fi
+  awk '
+  is_after_check { print }
+  /minutehand-checked/ { is_after_check = 1 }' answer >reply
   }
 
   send() {
-    local status=0
-    send_checked --pipe --pipe-timeout 0 || status=$?
-    sed -E '/^(All data transferred|Last reply received|errors: )/d' reply >errors
-    [ $status = 0 ] && [ ! -s errors ] && grep -q '^Last reply received' reply
+  local status=0
+  send_checked --pipe --pipe-timeout 0 || status=$?
+  sed -E '/^(All data transferred|Last reply received|errors: )/d' reply >errors
+  [ $status = 0 ] && [ ! -s errors ] && grep -q '^Last reply received' reply
   }
 
   transaction() { # FILE...
-    { echo MULTI && cat "$@" && echo EXEC; } | send
+  { echo MULTI && cat "$@" && echo EXEC; } | send
   }
 
   has_transactions() { printf 'MULTI\nEXEC\n' | send; }
@@ -8117,217 +8117,217 @@ redis/session.sh: |
 redis/snapshot.sh: |
   
   snapshot() { # FILE
-    local file="$1" status=0
-    if [ "$program" = valkey ] && has_relay; then
-      sync_through_relay "$file" 2>transfer || status=$?
-    else
-      remote --rdb "$file" 2>transfer || status=$?
-    fi
-    cat transfer >&2
-    sed -E '/^(sending )?REPLCONF|^SYNC sent/d' transfer >errors
-    return $status
+  local file="$1" status=0
+  if [ "$program" = valkey ] && has_relay; then
+  sync_through_relay "$file" 2>transfer || status=$?
+  else
+  remote --rdb "$file" 2>transfer || status=$?
+  fi
+  cat transfer >&2
+  sed -E '/^(sending )?REPLCONF|^SYNC sent/d' transfer >errors
+  return $status
   }
 
   has_relay() {
-    if [ -n "$tls" ]; then
-      command -v openssl
-    else
-      command -v bash || command -v nc
-    fi
+  if [ -n "$tls" ]; then
+  command -v openssl
+  else
+  command -v bash || command -v nc
+  fi
   } >/dev/null
 
   relay() { # HOST PORT
-    if [ -n "$tls" ]; then
-      relay_with_tls "$@"
-    elif command -v bash >/dev/null; then
-      exec bash -c 'exec 3<>"/dev/tcp/$1/$2" || exit; cat <&0 >&3 & exec cat <&3' connect "$@"
-    else
-      exec nc "$@"
-    fi
+  if [ -n "$tls" ]; then
+  relay_with_tls "$@"
+  elif command -v bash >/dev/null; then
+  exec bash -c 'exec 3<>"/dev/tcp/$1/$2" || exit; cat <&0 >&3 & exec cat <&3' connect "$@"
+  else
+  exec nc "$@"
+  fi
   }
 
   sync_through_relay() { # FILE
-    local file="$1" status=0
-    mkfifo requests replies
-    relay "$REDIS_HOST" "${REDIS_PORT:-6379}" <requests >replies &
-    echo $! >relay.pid
-    receive_snapshot "$file" 3>requests <replies || status=$?
-    stop relay
-    rm requests replies
-    return $status
+  local file="$1" status=0
+  mkfifo requests replies
+  relay "$REDIS_HOST" "${REDIS_PORT:-6379}" <requests >replies &
+  echo $! >relay.pid
+  receive_snapshot "$file" 3>requests <replies || status=$?
+  stop relay
+  rm requests replies
+  return $status
   }
 
   receive_snapshot() ( # FILE
-    local file="$1" header
-    trap '' PIPE
-    if [ -n "${REDISCLI_AUTH:-}" ]; then
-      ask AUTH ${REDIS_USER:+"$REDIS_USER"} "$REDISCLI_AUTH" >/dev/null
-    fi
-    ask REPLCONF rdb-only 1 capa eof >/dev/null
-    ask REPLCONF version "$version" >/dev/null
-    header=$(ask SYNC) || exit 1
-    read_payload "$file" "${header#?}" || end_transfer 'The transfer ended early'
+  local file="$1" header
+  trap '' PIPE
+  if [ -n "${REDISCLI_AUTH:-}" ]; then
+  ask AUTH ${REDIS_USER:+"$REDIS_USER"} "$REDISCLI_AUTH" >/dev/null
+  fi
+  ask REPLCONF rdb-only 1 capa eof >/dev/null
+  ask REPLCONF version "$version" >/dev/null
+  header=$(ask SYNC) || exit 1
+  read_payload "$file" "${header#?}" || end_transfer 'The transfer ended early'
   )
 
   end_transfer() { # MESSAGE
-    printf '%s\n' "$1" >&2
-    exit 1
+  printf '%s\n' "$1" >&2
+  exit 1
   }
 
   bulk() { printf '$%d\r\n%s\r\n' "$(printf %s "$1" | wc -c)" "$1"; } # WORD
 
   ask() { # COMMAND [ARGUMENT...]
-    local command="$1" word line=''
-    printf '*%d\r\n' $# >&3
-    for word; do bulk "$word" >&3; done
-    while [ -z "$line" ]; do
-      read -r line || end_transfer 'The server closed the connection'
-    done
-    line=${line%?}
-    if [ "$command" != REPLCONF ]; then
-      case $line in -*) end_transfer "${line#-}" ;; esac
-    fi
-    printf '%s\n' "$line"
+  local command="$1" word line=''
+  printf '*%d\r\n' $# >&3
+  for word; do bulk "$word" >&3; done
+  while [ -z "$line" ]; do
+  read -r line || end_transfer 'The server closed the connection'
+  done
+  line=${line%?}
+  if [ "$command" != REPLCONF ]; then
+  case $line in -*) end_transfer "${line#-}" ;; esac
+  fi
+  printf '%s\n' "$line"
   }
 
   read_payload() { # FILE SIZE|EOF:MARK
-    local file="$1" announced="$2"
-    case $announced in
-      EOF:*)
-        cat >"$file" || return 1
-        [ "$(tail -c 40 "$file")" = "${announced#EOF:}" ] || return 1
-        truncate -s $(($(stat -Lc %s "$file") - 40)) "$file"
-        ;;
-      *)
-        head -c "$announced" >"$file" || return 1
-        [ "$(stat -Lc %s "$file")" = "$announced" ]
-        ;;
-    esac
+  local file="$1" announced="$2"
+  case $announced in
+  EOF:*)
+  cat >"$file" || return 1
+  [ "$(tail -c 40 "$file")" = "${announced#EOF:}" ] || return 1
+  truncate -s $(($(stat -Lc %s "$file") - 40)) "$file"
+  ;;
+  *)
+  head -c "$announced" >"$file" || return 1
+  [ "$(stat -Lc %s "$file")" = "$announced" ]
+  ;;
+  esac
   }
 redis/source.sh: |
   . "${0%/*}/../shared/contents.sh"
   . "${0%/*}/../shared/memory.sh"
 
   snapshot_advice() {
-    case $(cause) in
-      *"Error reading"* | *"closed the connection"* | *"ended early"*)
-        echo "See the server's log. Valkey 9 with hash field expiry needs REPLCONF," \
-          'and its own image in the BackupClass parameter image.'
-        ;;
-      *NOMASTERLINK*)
-        echo 'The server is a replica that has lost its primary. Repair the replication, or back up the primary.'
-        ;;
-      *) access_advice SYNC ;;
-    esac
+  case $(cause) in
+  *"Error reading"* | *"closed the connection"* | *"ended early"*)
+  echo "See the server's log. Valkey 9 with hash field expiry needs REPLCONF," \
+  'and its own image in the BackupClass parameter image.'
+  ;;
+  *NOMASTERLINK*)
+  echo 'The server is a replica that has lost its primary. Repair the replication, or back up the primary.'
+  ;;
+  *) access_advice SYNC ;;
+  esac
   }
 
   check_snapshot() {
-    if $program-check-rdb dump >report 2>&1; then return 0; fi
-    cat report >&2
-    sed '1,/RDB ERROR/d' report >errors
-    fail "$product $version cannot read the snapshot: $(cause). If the server is newer, set the Plan's annotation" \
-      "minutehand.dev/parameter.serverVersion to its version, with the class redis or valkey that fits its product."
+  if $program-check-rdb dump >report 2>&1; then return 0; fi
+  cat report >&2
+  sed '1,/RDB ERROR/d' report >errors
+  fail "$product $version cannot read the snapshot: $(cause). If the server is newer, set the Plan's annotation" \
+  "minutehand.dev/parameter.serverVersion to its version, with the class redis or valkey that fits its product."
   }
 
   record_databases() {
-    local database
-    sed -n 's/^\[offset [0-9]*\] Selecting DB ID //p' report | while read -r database; do
-      record databases "$database"
-    done
+  local database
+  sed -n 's/^\[offset [0-9]*\] Selecting DB ID //p' report | while read -r database; do
+  record databases "$database"
+  done
   }
 
   snapshot_senders() {
-    local name
-    for name in after/*; do
-      name=${name#after/}
-      [ -f "before/$name" ] || continue
-      if [ "$(number sync_full "after/$name")" != "$(number sync_full "before/$name")" ]; then echo "$name"; fi
-    done
+  local name
+  for name in after/*; do
+  name=${name#after/}
+  [ -f "before/$name" ] || continue
+  if [ "$(number sync_full "after/$name")" != "$(number sync_full "before/$name")" ]; then echo "$name"; fi
+  done
   }
 
   read_source_info() {
-    local senders
-    senders=$(snapshot_senders)
-    if [ -f "after/$senders" ]; then
-      cp "after/$senders" info
-      return 0
-    fi
-    remote INFO >info 2>errors || : >info
-    [ -s info ] || return 0
-    if [ "$(ls before)" != "$(ls after)" ] || ! is_alone; then
-      record uncertain "Several servers have answered, so the snapshot may be from a stale replica. Back up the primary."
-    fi
+  local senders
+  senders=$(snapshot_senders)
+  if [ -f "after/$senders" ]; then
+  cp "after/$senders" info
+  return 0
+  fi
+  remote INFO >info 2>errors || : >info
+  [ -s info ] || return 0
+  if [ "$(ls before)" != "$(ls after)" ] || ! is_alone; then
+  record uncertain "Several servers have answered, so the snapshot may be from a stale replica. Back up the primary."
+  fi
   }
 
   record_cluster_node() {
-    [ "$(field cluster_enabled)" = 1 ] || return 0
-    record missing "The server is a node of a Redis Cluster, so the keys of the other nodes are missing. \
+  [ "$(field cluster_enabled)" = 1 ] || return 0
+  record missing "The server is a node of a Redis Cluster, so the keys of the other nodes are missing. \
   Use a tool for clusters."
   }
 
   record_replica_lag() {
-    local period lag
-    if [ "$(field role)" = master ]; then return 0; fi
-    period=$(setting repl-ping-replica-period) || period=10
-    lag=$(field master_link_down_since_seconds)
-    if [ -z "$lag" ]; then lag=$(number master_last_io_seconds_ago); fi
-    if [ "$lag" -ge 0 ]; then record lagSeconds "$lag"; fi
-    if [ "$(field master_link_status)" != up ] || [ "$lag" -gt $((3 * period)) ]; then
-      record stale "The server is a replica that has not heard from its primary for $lag seconds. \
+  local period lag
+  if [ "$(field role)" = master ]; then return 0; fi
+  period=$(setting repl-ping-replica-period) || period=10
+  lag=$(field master_link_down_since_seconds)
+  if [ -z "$lag" ]; then lag=$(number master_last_io_seconds_ago); fi
+  if [ "$lag" -ge 0 ]; then record lagSeconds "$lag"; fi
+  if [ "$(field master_link_status)" != up ] || [ "$lag" -gt $((3 * period)) ]; then
+  record stale "The server is a replica that has not heard from its primary for $lag seconds. \
   Repair the replication, or back up the primary."
-    fi
+  fi
   }
 
   warn_of_working_copy() {
-    local left
-    left=$(scratch_databases remote | xargs)
-    [ -n "$left" ] || return 0
-    warn "An unfinished restore has left its working copy in the databases $left, which a restore skips." \
-      'Empty them, or restore again.'
+  local left
+  left=$(scratch_databases remote | xargs)
+  [ -n "$left" ] || return 0
+  warn "An unfinished restore has left its working copy in the databases $left, which a restore skips." \
+  'Empty them, or restore again.'
   }
 
   print_limits() { # OBSTACLE
-    local reason="$1" policy
-    policy=$(field maxmemory_policy)
-    printf 'maxmemory\n%s\nmaxmemory-policy\n%s\n' "$(number maxmemory)" "${policy:-noeviction}"
-    remote config get '*' 2>/dev/null | as_options "$ENCODINGS|proto-max-bulk-len" | sed 's/^--//'
-    case $reason in
-      *Cluster* | *"does not accept"* | *"unknown command"*)
-        echo "refuses-$program-$(minor_version "$version"):$reason"
-        ;;
-    esac
+  local reason="$1" policy
+  policy=$(field maxmemory_policy)
+  printf 'maxmemory\n%s\nmaxmemory-policy\n%s\n' "$(number maxmemory)" "${policy:-noeviction}"
+  remote config get '*' 2>/dev/null | as_options "$ENCODINGS|proto-max-bulk-len" | sed 's/^--//'
+  case $reason in
+  *Cluster* | *"does not accept"* | *"unknown command"*)
+  echo "refuses-$program-$(minor_version "$version"):$reason"
+  ;;
+  esac
   }
 
   predict_restore() { # BYTES
-    local bytes="$1" reason
-    reason=$(obstacle "$bytes")
-    if [ -n "$reason" ]; then warn "A restore into this server would fail. $reason"; fi
-    print_limits "$reason" >roles
-    if [ "$(number number_of_libraries)" -gt 0 ] && ! accepts_functions; then
-      warn "A restore into this server would fail. It has functions, but rejects FUNCTION LIST or FUNCTION RESTORE."
-    fi
+  local bytes="$1" reason
+  reason=$(obstacle "$bytes")
+  if [ -n "$reason" ]; then warn "A restore into this server would fail. $reason"; fi
+  print_limits "$reason" >roles
+  if [ "$(number number_of_libraries)" -gt 0 ] && ! accepts_functions; then
+  warn "A restore into this server would fail. It has functions, but rejects FUNCTION LIST or FUNCTION RESTORE."
+  fi
   }
 
   check_modules() { # BYTES
-    local bytes="$1" missing advice names
-    temporary info modules >own
-    missing=$(modules_only_in info own)
-    if [ -n "$missing" ]; then
-      advice=$(image_advice "the server's image")
-      if [ $((bytes * 3 / 2)) -gt "$(pod_memory)" ]; then
-        record uncertain "The image lacks the server's modules $missing, \
+  local bytes="$1" missing advice names
+  temporary info modules >own
+  missing=$(modules_only_in info own)
+  if [ -n "$missing" ]; then
+  advice=$(image_advice "the server's image")
+  if [ $((bytes * 3 / 2)) -gt "$(pod_memory)" ]; then
+  record uncertain "The image lacks the server's modules $missing, \
   and the pod has too little memory to check whether the Backup needs them. $advice"
-        return 0
-      fi
-      if ! try_start loaded dump; then
-        warn "A restore would fail. The image lacks the server's modules $missing: $(cause). $advice"
-        return 0
-      fi
-      stop loaded
-    fi
-    names=$(data_outside_keys)
-    [ -n "$names" ] || return 0
-    record uncertain "A restore would not copy the module data outside keys ($names), such as search indexes. \
+  return 0
+  fi
+  if ! try_start loaded dump; then
+  warn "A restore would fail. The image lacks the server's modules $missing: $(cause). $advice"
+  return 0
+  fi
+  stop loaded
+  fi
+  names=$(data_outside_keys)
+  [ -n "$names" ] || return 0
+  record uncertain "A restore would not copy the module data outside keys ($names), such as search indexes. \
   The application must be able to create it again."
   }
 redis/swap.sh: |
@@ -8335,104 +8335,104 @@ redis/swap.sh: |
   has_database() { remote select "$1" >/dev/null 2>&1; } # NUMBER
 
   find_spares() {
-    local used database
-    databases temporary >used || return 1
-    databases_in info >>used
-    used=$(echo 0 | sort -un - used)
-    set -- $({ seq 15 -1 1 && seq 16 1023; } | grep -vxF "$used")
-    spares=
-    for database in $used; do
-      while [ "${1:-16}" -lt 16 ] && ! has_database "$1"; do shift; done
-      [ "$database" -lt 1024 ] || return 1
-      has_database "${1:-none}" || return 1
-      echo "$database $1"
-      spares="${spares:+$spares }$1"
-      shift
-    done >pairs
+  local used database
+  databases temporary >used || return 1
+  databases_in info >>used
+  used=$(echo 0 | sort -un - used)
+  set -- $({ seq 15 -1 1 && seq 16 1023; } | grep -vxF "$used")
+  spares=
+  for database in $used; do
+  while [ "${1:-16}" -lt 16 ] && ! has_database "$1"; do shift; done
+  [ "$database" -lt 1024 ] || return 1
+  has_database "${1:-none}" || return 1
+  echo "$database $1"
+  spares="${spares:+$spares }$1"
+  shift
+  done >pairs
   }
 
   may_have_series() { # SERVER INFO_FILE
-    local server="$1" info_file="$2"
-    has_modules "$info_file" || return 1
-    each_key "$server" 'if call("TYPE", key).ok == "TSDB-TYPE" then emit(1) break end' >series 2>/dev/null || return 0
-    [ -s series ]
+  local server="$1" info_file="$2"
+  has_modules "$info_file" || return 1
+  each_key "$server" 'if call("TYPE", key).ok == "TSDB-TYPE" then emit(1) break end' >series 2>/dev/null || return 0
+  [ -s series ]
   }
 
   can_swap() {
-    local disk memory
-    disk=$(missing_disk swap)
-    memory=$(missing_memory $(($(data_memory info) + $(data_memory loaded))))
-    hindrance=
-    if $indexed; then
-      hindrance='has search indexes'
-    elif $flushes_all; then
-      hindrance='rejects CONFIG GET'
-    elif ! allows swapdb x x || ! has_transactions || ! remote exists $SCRATCH >/dev/null 2>&1; then
-      hindrance='rejects SWAPDB, MULTI or EXISTS'
-    elif ! find_spares; then
-      hindrance='has too few unused databases'
-    elif may_have_series temporary loaded || may_have_series remote info; then
-      hindrance='cannot swap time series'
-    elif [ "$disk" != 0 ]; then
-      hindrance="lacks $disk MiB of disk space for both copies"
-    elif [ "$memory" != 0 ]; then
-      hindrance="lacks $memory MiB of memory for both copies"
-    fi
-    [ -z "$hindrance" ]
+  local disk memory
+  disk=$(missing_disk swap)
+  memory=$(missing_memory $(($(data_memory info) + $(data_memory loaded))))
+  hindrance=
+  if $indexed; then
+  hindrance='has search indexes'
+  elif $flushes_all; then
+  hindrance='rejects CONFIG GET'
+  elif ! allows swapdb x x || ! has_transactions || ! remote exists $SCRATCH >/dev/null 2>&1; then
+  hindrance='rejects SWAPDB, MULTI or EXISTS'
+  elif ! find_spares; then
+  hindrance='has too few unused databases'
+  elif may_have_series temporary loaded || may_have_series remote info; then
+  hindrance='cannot swap time series'
+  elif [ "$disk" != 0 ]; then
+  hindrance="lacks $disk MiB of disk space for both copies"
+  elif [ "$memory" != 0 ]; then
+  hindrance="lacks $memory MiB of memory for both copies"
+  fi
+  [ -z "$hindrance" ]
   }
 
   plan_swap() {
-    local database spare
-    : >marks
-    while read -r database spare; do
-      temporary swapdb "$database" "$spare" >/dev/null
-      echo "SELECT $spare" | cat - mark-scratch >>marks
-      printf 'SELECT %s\nDEL %s\nSWAPDB %s %s\n' "$spare" $SCRATCH "$database" "$spare"
-    done <pairs >swaps
+  local database spare
+  : >marks
+  while read -r database spare; do
+  temporary swapdb "$database" "$spare" >/dev/null
+  echo "SELECT $spare" | cat - mark-scratch >>marks
+  printf 'SELECT %s\nDEL %s\nSWAPDB %s %s\n' "$spare" $SCRATCH "$database" "$spare"
+  done <pairs >swaps
   }
 
   load_into_spares() {
-    if ! send <marks || ! send <commands; then
-      fail "Copying the keys failed: $(cause). Fix that and restore again."
-    fi
+  if ! send <marks || ! send <commands; then
+  fail "Copying the keys failed: $(cause). Fix that and restore again."
+  fi
   }
 
   swap_in() {
-    on_failure :
-    stage partly-changed "$EITHER $leftover"
-    if ! transaction swaps marks functions; then
-      if was_aborted; then on_failure abandon_swap; fi
-      fail "Swapping the keys in failed: $(cause)."
-    fi
-    if ! has_functions; then
-      if transaction swaps marks; then on_failure abandon_swap; fi
-      fail "$FUNCTIONS_REJECTED"
-    fi
-    stage restored "$UNSAVED $leftover"
-    on_failure discard_previous_keys
+  on_failure :
+  stage partly-changed "$EITHER $leftover"
+  if ! transaction swaps marks functions; then
+  if was_aborted; then on_failure abandon_swap; fi
+  fail "Swapping the keys in failed: $(cause)."
+  fi
+  if ! has_functions; then
+  if transaction swaps marks; then on_failure abandon_swap; fi
+  fail "$FUNCTIONS_REJECTED"
+  fi
+  stage restored "$UNSAVED $leftover"
+  on_failure discard_previous_keys
   }
 
   discard_previous_keys() {
-    if discard_working_copy; then
-      stage restored "$UNSAVED"
-    else
-      warn "The previous keys remain in the databases $spares: $(cause). Empty them while no restore is running."
-    fi
+  if discard_working_copy; then
+  stage restored "$UNSAVED"
+  else
+  warn "The previous keys remain in the databases $spares: $(cause). Empty them while no restore is running."
+  fi
   }
 
   wait_for_last_keys() {
-    local before=-1 now spare
-    while now=$(for spare in $spares; do remote -n "$spare" dbsize; done | awk '{ n += $1 } END { print n + 0 }'); do
-      [ "$now" -gt "$before" ] || break
-      before=$now
-      sleep 0.2
-    done
+  local before=-1 now spare
+  while now=$(for spare in $spares; do remote -n "$spare" dbsize; done | awk '{ n += $1 } END { print n + 0 }'); do
+  [ "$now" -gt "$before" ] || break
+  before=$now
+  sleep 0.2
+  done
   }
 
   abandon_swap() {
-    if was_cancelled; then wait_for_last_keys; fi
-    discard_working_copy || return 1
-    stage unchanged
+  if was_cancelled; then wait_for_last_keys; fi
+  discard_working_copy || return 1
+  stage unchanged
   }
 redis/test.sh: |
   #!/bin/sh
@@ -8441,26 +8441,26 @@ redis/test.sh: |
   . "${0%/*}/../redis/load.sh"
 
   start_like_source() {
-    local reason options
-    if [ ! -f roles ]; then : >roles; fi
-    reason=$(field "refuses-$program-$(minor_version "$version")" roles)
-    [ -z "$reason" ] || fail "A restore into the Backup's server would fail. $reason"
-    options=$(as_options "$ENCODINGS|maxmemory|maxmemory-policy|proto-max-bulk-len" <roles)
-    start throwaway none $options
+  local reason options
+  if [ ! -f roles ]; then : >roles; fi
+  reason=$(field "refuses-$program-$(minor_version "$version")" roles)
+  [ -z "$reason" ] || fail "A restore into the Backup's server would fail. $reason"
+  options=$(as_options "$ENCODINGS|maxmemory|maxmemory-policy|proto-max-bulk-len" <roles)
+  start throwaway none $options
   }
 
   run_check() {
-    local bad_reply='[ 0-9)]*\((error|nil|empty)|\(integer\) 0$|"0?"$|Invalid argument|Error|Could not connect'
-    if printf '%s\n' "$CHECK" | sed -E "s/\"([^\"\\\\]|\\\\.)*\"|'[^']*'//g" | grep -q ';[[:space:]]'; then
-      fail 'The check has a semicolon between commands. Put each command on its own line.'
-    fi
-    if ! printf '%s\n' "$CHECK" | $program-cli -s throwaway.sock --no-raw >replies 2>&1; then
-      echo "(error) redis-cli failed" >>replies
-    fi
-    [ -s replies ] || fail "The check returned nothing. Set it to a Redis command."
-    if grep -E "^($bad_reply)" replies >errors; then
-      fail "The Backup was restored, but the check returned $(cause). Look at the data, or correct the check."
-    fi
+  local bad_reply='[ 0-9)]*\((error|nil|empty)|\(integer\) 0$|"0?"$|Invalid argument|Error|Could not connect'
+  if printf '%s\n' "$CHECK" | sed -E "s/\"([^\"\\\\]|\\\\.)*\"|'[^']*'//g" | grep -q ';[[:space:]]'; then
+  fail 'The check has a semicolon between commands. Put each command on its own line.'
+  fi
+  if ! printf '%s\n' "$CHECK" | $program-cli -s throwaway.sock --no-raw >replies 2>&1; then
+  echo "(error) redis-cli failed" >>replies
+  fi
+  [ -s replies ] || fail "The check returned nothing. Set it to a Redis command."
+  if grep -E "^($bad_reply)" replies >errors; then
+  fail "The Backup was restored, but the check returned $(cause). Look at the data, or correct the check."
+  fi
   }
 
   set_up test
@@ -8484,96 +8484,96 @@ redis/tls.sh: |
   client_key=
 
   probe_server() { # SECONDS [OPTION...]
-    local seconds="$1"
-    shift
-    env -u REDISCLI_AUTH timeout "$seconds" "$program-cli" -h "$REDIS_HOST" -p "${REDIS_PORT:-6379}" "$@" ping
+  local seconds="$1"
+  shift
+  env -u REDISCLI_AUTH timeout "$seconds" "$program-cli" -h "$REDIS_HOST" -p "${REDIS_PORT:-6379}" "$@" ping
   }
 
   answers() { probe_server 30 "$@" >errors 2>&1; } # [OPTION...]
 
   set_tls_options() {
-    tls='--tls --insecure'
-    if [ -n "$ca" ]; then tls="--tls --cacert $ca"; fi
-    case $REDIS_HOST in
-      *:*) ;;
-      *[!0-9.]*) tls="$tls --sni $REDIS_HOST" ;;
-    esac
-    if [ -n "$ca" ] && [ -s "${ca%/*}/tls.crt" ] && [ -s "${ca%/*}/tls.key" ]; then
-      client_key=${ca%/*}/tls.key
-      tls="$tls --cert ${ca%/*}/tls.crt --key $client_key"
-    fi
+  tls='--tls --insecure'
+  if [ -n "$ca" ]; then tls="--tls --cacert $ca"; fi
+  case $REDIS_HOST in
+  *:*) ;;
+  *[!0-9.]*) tls="$tls --sni $REDIS_HOST" ;;
+  esac
+  if [ -n "$ca" ] && [ -s "${ca%/*}/tls.crt" ] && [ -s "${ca%/*}/tls.key" ]; then
+  client_key=${ca%/*}/tls.key
+  tls="$tls --cert ${ca%/*}/tls.crt --key $client_key"
+  fi
   }
 
   choose_tls() {
-    local required='The Secret has ca.crt, so the server needs TLS with a certificate from that CA.'
-    ca=${DB_CA_FILE-$(ca_file "${DB_HOST:-}")}
-    if answers; then
-      [ -z "$ca" ] || fail "The server $REDIS_HOST answers without TLS. $required Correct the port or the Secret."
-      return 0
-    fi
-    if [ -z "$ca" ] && grep -q '^Could not connect' errors; then return 0; fi
-    set_tls_options
-    if answers $tls; then return 0; fi
-    case $(cause) in
-      *'verify failed'*) fail "The certificate of $REDIS_HOST was rejected: $(cause). $required Correct one of them." ;;
-    esac
-    fail "Cannot connect to $REDIS_HOST, with or without TLS: $(cause). Check the address." \
-      'If the server asks for a client certificate, add ca.crt, tls.crt and tls.key to the Secret.'
+  local required='The Secret has ca.crt, so the server needs TLS with a certificate from that CA.'
+  ca=${DB_CA_FILE-$(ca_file "${DB_HOST:-}")}
+  if answers; then
+  [ -z "$ca" ] || fail "The server $REDIS_HOST answers without TLS. $required Correct the port or the Secret."
+  return 0
+  fi
+  if [ -z "$ca" ] && grep -q '^Could not connect' errors; then return 0; fi
+  set_tls_options
+  if answers $tls; then return 0; fi
+  case $(cause) in
+  *'verify failed'*) fail "The certificate of $REDIS_HOST was rejected: $(cause). $required Correct one of them." ;;
+  esac
+  fail "Cannot connect to $REDIS_HOST, with or without TLS: $(cause). Check the address." \
+  'If the server asks for a client certificate, add ca.crt, tls.crt and tls.key to the Secret.'
   }
 
   relay_with_tls() { # HOST PORT
-    local host="$1" port="$2"
-    exec openssl s_client -quiet -verify_quiet -connect "$host:$port" ${ca:+-CAfile "$ca" -verify_return_error} \
-      ${client_key:+-cert "${ca%/*}/tls.crt" -key "$client_key"}
+  local host="$1" port="$2"
+  exec openssl s_client -quiet -verify_quiet -connect "$host:$port" ${ca:+-CAfile "$ca" -verify_return_error} \
+  ${client_key:+-cert "${ca%/*}/tls.crt" -key "$client_key"}
   }
 shared/accounts.sh: |
   . "${0%/*}/../shared/hosts.sh"
   export PASSWORDS="${PASSWORDS:-$PWD/passwords}"
 
   keep_passwords() ( # IDENTITY
-    umask 027
-    IDENTITY=$1 awk 'NF && ENVIRON["IDENTITY"] != "" { print ENVIRON["IDENTITY"], $0 }' >>"$PASSWORDS"
+  umask 027
+  IDENTITY=$1 awk 'NF && ENVIRON["IDENTITY"] != "" { print ENVIRON["IDENTITY"], $0 }' >>"$PASSWORDS"
   )
 
   usable_passwords() { # IDENTITY HOST of the target
-    if [ -z "$1" ] || [ ! -f "$PASSWORDS" ]; then return 0; fi
-    if [ -n "${HAS_OTHER_SECRET:-}" ] && ! is_named_among "$2" "${SERVICE:-} ${PODS:-}"; then return 0; fi
-    IDENTITY=$1 awk '$1 "" != ENVIRON["IDENTITY"] "" { print substr($0, length($1) + 2) }' "$PASSWORDS"
+  if [ -z "$1" ] || [ ! -f "$PASSWORDS" ]; then return 0; fi
+  if [ -n "${HAS_OTHER_SECRET:-}" ] && ! is_named_among "$2" "${SERVICE:-} ${PODS:-}"; then return 0; fi
+  IDENTITY=$1 awk '$1 "" != ENVIRON["IDENTITY"] "" { print substr($0, length($1) + 2) }' "$PASSWORDS"
   }
 
   fit_statements() { # LENGTH
-    LC_ALL=C awk -v room="$(($1 - 35))" '
-      !omitted && length(text $0) < room { text = text (NR > 1 ? " " : "") $0; next }
-      { omitted++ }
-      END {
-        if (omitted) text = text == "" ? "see the log of the pod." : text " (" omitted " more in the log of the pod)"
-        print text
-      }'
+  LC_ALL=C awk -v room="$(($1 - 35))" '
+  !omitted && length(text $0) < room { text = text (NR > 1 ? " " : "") $0; next }
+  { omitted++ }
+  END {
+  if (omitted) text = text == "" ? "see the log of the pod." : text " (" omitted " more in the log of the pod)"
+  print text
+  }'
   }
 shared/capacity.sh: |
   export UNKNOWN_CAPACITY="The capacity of the server is unknown, so its free space is not checked. \
   To have it checked, pass --parameter capacity with the size of its volumes."
 
   size_in_bytes() {
-    printf '%s\n' "$1" | awk '
-      NR > 1 || !/^[0-9]+(\.[0-9]+)?([kKMGTP]i?)?B?$/ { exit 1 }
-      {
-        bytes = $0 + 0
-        base = index($0, "i") ? 1024 : 1000
-        if (match(toupper($0), /[KMGTP]/)) power = index("KMGTP", toupper(substr($0, RSTART, 1)))
-        for (; power > 0; power--) bytes *= base
-        printf "%.0f\n", bytes
-      }'
+  printf '%s\n' "$1" | awk '
+  NR > 1 || !/^[0-9]+(\.[0-9]+)?([kKMGTP]i?)?B?$/ { exit 1 }
+  {
+  bytes = $0 + 0
+  base = index($0, "i") ? 1024 : 1000
+  if (match(toupper($0), /[KMGTP]/)) power = index("KMGTP", toupper(substr($0, RSTART, 1)))
+  for (; power > 0; power--) bytes *= base
+  printf "%.0f\n", bytes
+  }'
   }
 
   read_capacity() {
-    local size="${REQUESTED_CAPACITY:-${CAPACITY:-${PLAN_CAPACITY:-}}}"
-    export stated_capacity=''
-    if [ -n "$size" ]; then
-      stated_capacity=$(size_in_bytes "$size") ||
-        fail "The capacity \"$size\" is not a size. Give the size of the server's volumes, such as 20Gi."
-    fi
-    export declared_capacity="${DECLARED_CAPACITY:-}" declared_log_capacity="${DECLARED_LOG_CAPACITY:-}"
+  local size="${REQUESTED_CAPACITY:-${CAPACITY:-${PLAN_CAPACITY:-}}}"
+  export stated_capacity=''
+  if [ -n "$size" ]; then
+  stated_capacity=$(size_in_bytes "$size") ||
+  fail "The capacity \"$size\" is not a size. Give the size of the server's volumes, such as 20Gi."
+  fi
+  export declared_capacity="${DECLARED_CAPACITY:-}" declared_log_capacity="${DECLARED_LOG_CAPACITY:-}"
   }
 shared/connection.sh: |
   . "${0%/*}/../shared/hosts.sh"
@@ -8585,183 +8585,183 @@ shared/connection.sh: |
   has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep '^OWN_' >/dev/null; }
 
   secret_keys() (
-    cd "$SECRET_DIRECTORY" 2>/dev/null || exit
-    for key in *; do
-      if [ -e "$key" ]; then printf ' %s' "$key"; fi
-    done
+  cd "$SECRET_DIRECTORY" 2>/dev/null || exit
+  for key in *; do
+  if [ -e "$key" ]; then printf ' %s' "$key"; fi
+  done
   )
 
   first_value() ( # SOURCES
-    IFS=,
-    for source in $1; do
-      case $source in
-        =*)
-          printf %s "${source#=}"
-          exit
-          ;;
-        @*) value=$(printenv "${source#@}") || true ;;
-        *)
-          [ -e "$SECRET_DIRECTORY/$source" ] || continue
-          value=$(cat "$SECRET_DIRECTORY/$source" 2>/dev/null) || true
-          ;;
-      esac
-      [ -n "$value" ] || continue
-      printf %s "$value"
-      exit
-    done
-    exit 1
+  IFS=,
+  for source in $1; do
+  case $source in
+  =*)
+  printf %s "${source#=}"
+  exit
+  ;;
+  @*) value=$(printenv "${source#@}") || true ;;
+  *)
+  [ -e "$SECRET_DIRECTORY/$source" ] || continue
+  value=$(cat "$SECRET_DIRECTORY/$source" 2>/dev/null) || true
+  ;;
+  esac
+  [ -n "$value" ] || continue
+  printf %s "$value"
+  exit
+  done
+  exit 1
   )
 
   ca_file() { # [HOST]
-    local directory="${SECRET_DIRECTORY:-}" host="${1:-${DB_HOST:-}}"
-    if has_own_secret; then directory=${BACKUP_DIRECTORY:-/nonexistent}; fi
-    if [ -s "$directory/ca.crt" ]; then
-      echo "$directory/ca.crt"
-    elif [ -s "${CA_DIRECTORY:-/nonexistent}/ca.crt" ]; then
-      if is_named_among "$host" "$TARGET_HOSTS" || [ "$host" = "$(cat "$WORKLOAD_DIRECTORY/host" 2>/dev/null)" ]; then
-        echo "$CA_DIRECTORY/ca.crt"
-      fi
-    fi
+  local directory="${SECRET_DIRECTORY:-}" host="${1:-${DB_HOST:-}}"
+  if has_own_secret; then directory=${BACKUP_DIRECTORY:-/nonexistent}; fi
+  if [ -s "$directory/ca.crt" ]; then
+  echo "$directory/ca.crt"
+  elif [ -s "${CA_DIRECTORY:-/nonexistent}/ca.crt" ]; then
+  if is_named_among "$host" "$TARGET_HOSTS" || [ "$host" = "$(cat "$WORKLOAD_DIRECTORY/host" 2>/dev/null)" ]; then
+  echo "$CA_DIRECTORY/ca.crt"
+  fi
+  fi
   }
 
   login_advice() {
-    if has_own_secret; then
-      echo 'Check the Secret <application>-backup.'
-    elif [ "$SECRET" = - ]; then
-      echo "The login is from the server's own variables. To use a Secret, set the Plan's annotation $ANNOTATION.secret."
-    elif [ -z "$(secret_keys)" ] && [ -z "${DB_PASSWORD:-}" ]; then
-      echo "Secret $SECRET does not exist. Name the Secret with the password in the Plan's annotation $ANNOTATION.secret."
-    else
-      echo "The login is from Secret $SECRET." \
-        "To change it, set the Plan's annotation $ANNOTATION.secret, .user or .passwordKey."
-    fi
+  if has_own_secret; then
+  echo 'Check the Secret <application>-backup.'
+  elif [ "$SECRET" = - ]; then
+  echo "The login is from the server's own variables. To use a Secret, set the Plan's annotation $ANNOTATION.secret."
+  elif [ -z "$(secret_keys)" ] && [ -z "${DB_PASSWORD:-}" ]; then
+  echo "Secret $SECRET does not exist. Name the Secret with the password in the Plan's annotation $ANNOTATION.secret."
+  else
+  echo "The login is from Secret $SECRET." \
+  "To change it, set the Plan's annotation $ANNOTATION.secret, .user or .passwordKey."
+  fi
   }
 
   check_parameters() {
-    case ${PLAN_SERVICE:-} in
-      *[!a-z0-9-]*) fail "$ANNOTATION.service must be the name of a Service in this namespace." ;;
-    esac
-    case ${PLAN_PORT:-} in *[!0-9]*) fail "$ANNOTATION.port must be a number." ;; esac
-    case ${PLAN_PASSWORD_KEY:-} in *[!-._,A-Za-z0-9]*) fail "$ANNOTATION.passwordKey must be a key of a Secret." ;; esac
-    if [ -n "${PLAN_SECRET:-}" ] && [ -z "$(secret_keys)" ]; then
-      fail "Secret $SECRET does not exist in this namespace. Correct $ANNOTATION.secret."
-    fi
+  case ${PLAN_SERVICE:-} in
+  *[!a-z0-9-]*) fail "$ANNOTATION.service must be the name of a Service in this namespace." ;;
+  esac
+  case ${PLAN_PORT:-} in *[!0-9]*) fail "$ANNOTATION.port must be a number." ;; esac
+  case ${PLAN_PASSWORD_KEY:-} in *[!-._,A-Za-z0-9]*) fail "$ANNOTATION.passwordKey must be a key of a Secret." ;; esac
+  if [ -n "${PLAN_SECRET:-}" ] && [ -z "$(secret_keys)" ]; then
+  fail "Secret $SECRET does not exist in this namespace. Correct $ANNOTATION.secret."
+  fi
   }
 
   use_secret() { # NAME
-    SECRET=$1
-    case $1 in
-      "$default_secret") SECRET_DIRECTORY=$default_directory ;;
-      "${WORKLOAD_SECRET:-}") SECRET_DIRECTORY=$WORKLOAD_DIRECTORY ;;
-      *) SECRET_DIRECTORY=/nonexistent ;;
-    esac
+  SECRET=$1
+  case $1 in
+  "$default_secret") SECRET_DIRECTORY=$default_directory ;;
+  "${WORKLOAD_SECRET:-}") SECRET_DIRECTORY=$WORKLOAD_DIRECTORY ;;
+  *) SECRET_DIRECTORY=/nonexistent ;;
+  esac
   }
 
   choose_login() {
-    local secret users passwords user password
-    while read -r secret users passwords; do
-      use_secret "$secret"
-      user=$(first_value "$users") || continue
-      [ "${PLAN_USER:-$user}" = "$user" ] || continue
-      password=$(first_value "$passwords") || continue
-      : "${DB_USER:=$user}" "${DB_PASSWORD:=$password}"
-      return 0
-    done <<END
+  local secret users passwords user password
+  while read -r secret users passwords; do
+  use_secret "$secret"
+  user=$(first_value "$users") || continue
+  [ "${PLAN_USER:-$user}" = "$user" ] || continue
+  password=$(first_value "$passwords") || continue
+  : "${DB_USER:=$user}" "${DB_PASSWORD:=$password}"
+  return 0
+  done <<END
   $LOGINS
   END
-    return 1
+  return 1
   }
 
   explain_missing_login() {
-    use_secret "${WORKLOAD_SECRET:-$default_secret}"
-    [ -n "$(secret_keys)" ] || fail "$(login_advice)"
-    local what="no password${PLAN_USER:+ for the user $PLAN_USER} in a usual key"
-    if [ -n "${PLAN_PASSWORD_KEY:-}" ]; then what="no key $PLAN_PASSWORD_KEY"; fi
-    fail "Secret $SECRET has $what. Set the Plan's annotation $ANNOTATION.passwordKey to one of:$(secret_keys)."
+  use_secret "${WORKLOAD_SECRET:-$default_secret}"
+  [ -n "$(secret_keys)" ] || fail "$(login_advice)"
+  local what="no password${PLAN_USER:+ for the user $PLAN_USER} in a usual key"
+  if [ -n "${PLAN_PASSWORD_KEY:-}" ]; then what="no key $PLAN_PASSWORD_KEY"; fi
+  fail "Secret $SECRET has $what. Set the Plan's annotation $ANNOTATION.passwordKey to one of:$(secret_keys)."
   }
 
   read_address() {
-    : "${DB_HOST:=$(first_value host,PGHOST,=)}"
-    : "${DB_PORT:=$(first_value port,PGPORT,=)}"
-    : "${USUAL_DB_NAME:=$(first_value dbname,PGDATABASE,=)}" "${DB_NAME:=$USUAL_DB_NAME}"
-    : "${MENTIONED_DB_NAME:=$(first_value "$MENTION_KEYS,=")}"
-    export MENTIONED_DB_NAME
+  : "${DB_HOST:=$(first_value host,PGHOST,=)}"
+  : "${DB_PORT:=$(first_value port,PGPORT,=)}"
+  : "${USUAL_DB_NAME:=$(first_value dbname,PGDATABASE,=)}" "${DB_NAME:=$USUAL_DB_NAME}"
+  : "${MENTIONED_DB_NAME:=$(first_value "$MENTION_KEYS,=")}"
+  export MENTIONED_DB_NAME
   }
 
   resolves() { getent hosts "$1.$NAMESPACE.svc" >/dev/null 2>&1; }
 
   use_default_address() {
-    if [ -n "${CANDIDATES:-}" ]; then
-      fail "The Services $CANDIDATES may lead to different servers. \
+  if [ -n "${CANDIDATES:-}" ]; then
+  fail "The Services $CANDIDATES may lead to different servers. \
   Name one in the Plan's annotation $ANNOTATION.service."
-    fi
-    if [ -n "${FIRST_POD:-}" ] && ! resolves "$SERVICE" && resolves "$FIRST_POD"; then SERVICE=$FIRST_POD; fi
-    DB_HOST=$SERVICE.$NAMESPACE.svc
-    : "${DB_PORT:=${SERVICE_PORT:-}}"
+  fi
+  if [ -n "${FIRST_POD:-}" ] && ! resolves "$SERVICE" && resolves "$FIRST_POD"; then SERVICE=$FIRST_POD; fi
+  DB_HOST=$SERVICE.$NAMESPACE.svc
+  : "${DB_PORT:=${SERVICE_PORT:-}}"
   }
 
   find_login() {
-    local default_secret="$SECRET" default_directory="$SECRET_DIRECTORY"
-    check_parameters
-    if [ -n "${REQUESTED_SERVICE:-}" ]; then
-      unset DB_HOST PGHOST PGHOSTADDR REDIS_HOST
-      : "${DB_PORT:=${PLAN_PORT:-${SERVICE_PORT:-}}}"
-    fi
-    : "${DB_HOST:=${PLAN_SERVICE:+$PLAN_SERVICE.$NAMESPACE.svc}}" "${DB_PORT:=${PLAN_PORT:-}}"
-    read_address
-    choose_login || explain_missing_login
-    read_address
-    if [ -n "${PLAN_SERVICE:-}" ]; then : "${DB_PORT:=${SERVICE_PORT:-}}"; fi
-    [ -n "$DB_HOST" ] || use_default_address
+  local default_secret="$SECRET" default_directory="$SECRET_DIRECTORY"
+  check_parameters
+  if [ -n "${REQUESTED_SERVICE:-}" ]; then
+  unset DB_HOST PGHOST PGHOSTADDR REDIS_HOST
+  : "${DB_PORT:=${PLAN_PORT:-${SERVICE_PORT:-}}}"
+  fi
+  : "${DB_HOST:=${PLAN_SERVICE:+$PLAN_SERVICE.$NAMESPACE.svc}}" "${DB_PORT:=${PLAN_PORT:-}}"
+  read_address
+  choose_login || explain_missing_login
+  read_address
+  if [ -n "${PLAN_SERVICE:-}" ]; then : "${DB_PORT:=${SERVICE_PORT:-}}"; fi
+  [ -n "$DB_HOST" ] || use_default_address
   }
 
   has_several_servers() { [ -n "${PODS:-}" ] && is_named_among "$DB_HOST" "$SERVICE"; }
 
   probe_pods() { # PROBE
-    local probe="$1" pod output
-    for pod in $PODS; do
-      if ! output=$("$probe" "$pod.$NAMESPACE.svc" "$POD_PORT" 2>&1) && is_refusal "$output"; then
-        echo "$output"
-        return 1
-      fi
-    done
+  local probe="$1" pod output
+  for pod in $PODS; do
+  if ! output=$("$probe" "$pod.$NAMESPACE.svc" "$POD_PORT" 2>&1) && is_refusal "$output"; then
+  echo "$output"
+  return 1
+  fi
+  done
   }
 
   await_address() { # PROBE HOST PORT; the probe gets a host and a port
-    local probe="$1" host="$2" port="$3"
-    if [ "$host" = "${DB_HOST:-?}" ] && has_several_servers; then
-      await_server probe_pods "$probe"
-    else
-      await_server "$probe" "$host" "$port"
-    fi
+  local probe="$1" host="$2" port="$3"
+  if [ "$host" = "${DB_HOST:-?}" ] && has_several_servers; then
+  await_server probe_pods "$probe"
+  else
+  await_server "$probe" "$host" "$port"
+  fi
   }
 
   find_primary_pod() { # COMMAND, which gets a host and a port
-    local is_primary="$1" pod
-    has_several_servers || return 1
-    for pod in $PODS; do
-      if "$is_primary" "$pod.$NAMESPACE.svc" "$POD_PORT" >/dev/null 2>&1; then
-        DB_HOST=$pod.$NAMESPACE.svc
-        DB_PORT=$POD_PORT
-        return 0
-      fi
-    done
-    return 1
+  local is_primary="$1" pod
+  has_several_servers || return 1
+  for pod in $PODS; do
+  if "$is_primary" "$pod.$NAMESPACE.svc" "$POD_PORT" >/dev/null 2>&1; then
+  DB_HOST=$pod.$NAMESPACE.svc
+  DB_PORT=$POD_PORT
+  return 0
+  fi
+  done
+  return 1
   }
 shared/contents.awk: |
   function quoted(text,    out, i, c) {
-    if (length(text) > 450) { text = substr(text, 1, 450); sub(/ [^ ]*$/, " ...", text) }
-    for (i = 1; i <= length(text); i++) {
-      c = substr(text, i, 1)
-      out = out (c == "\\" || c == "\"" ? "\\" c : c ~ /[[:cntrl:]]/ ? " " : c)
-    }
-    return "\"" out "\""
+  if (length(text) > 450) { text = substr(text, 1, 450); sub(/ [^ ]*$/, " ...", text) }
+  for (i = 1; i <= length(text); i++) {
+  c = substr(text, i, 1)
+  out = out (c == "\\" || c == "\"" ? "\\" c : c ~ /[[:cntrl:]]/ ? " " : c)
+  }
+  return "\"" out "\""
   }
   function add(kind, item) { list[kind] = list[kind] (list[kind] == "" ? "" : ",") item; size += length(item) + 1 }
   function offer(kind, i) {
-    if (i > count[kind] + 0) return
-    if (size + length(items[kind, i]) < 2900) add(kind, items[kind, i])
-    else if (!cut[kind]++) add("truncated", quoted(kind))
+  if (i > count[kind] + 0) return
+  if (size + length(items[kind, i]) < 2900) add(kind, items[kind, i])
+  else if (!cut[kind]++) add("truncated", quoted(kind))
   }
 
   seen[$0]++ { next }
@@ -8773,29 +8773,29 @@ shared/contents.awk: |
   $1 == "compression" { compression = quoted($2); next }
   { items[$1, ++count[$1]] = quoted(substr($0, length($1) + 2)) }
   END {
-    kinds = split("missing stale uncertain databases excluded unchecked truncated", names, " ")
-    for (i = 1; i <= NR; i++)
-      for (k = 1; k < kinds; k++) if (i == 1 || names[k] != "excluded") offer(names[k], i)
-    for (i = 2; i <= NR; i++) offer("excluded", i)
-    for (i = 1; i <= count["tallies"]; i++)
-      if (size + length(items["tallies", i]) < 2400) add("tallies", items["tallies", i])
-    names[++kinds] = "tallies"
-    for (k = 1; k <= kinds; k++) if (list[names[k]] != "") json = json "," quoted(names[k]) ":[" list[names[k]] "]"
-    if (lag != "") json = json ",\"lagSeconds\":" lag
-    if (files != "") json = json ",\"files\":" files
-    if (live != "") json = json ",\"liveBytes\":" live
-    if (oplog) json = json ",\"oplog\":true"
-    if (compression != "") json = json ",\"compression\":" compression
-    if (identity != "") json = json ",\"identity\":" identity
-    print "{" substr(json, 2) "}"
+  kinds = split("missing stale uncertain databases excluded unchecked truncated", names, " ")
+  for (i = 1; i <= NR; i++)
+  for (k = 1; k < kinds; k++) if (i == 1 || names[k] != "excluded") offer(names[k], i)
+  for (i = 2; i <= NR; i++) offer("excluded", i)
+  for (i = 1; i <= count["tallies"]; i++)
+  if (size + length(items["tallies", i]) < 2400) add("tallies", items["tallies", i])
+  names[++kinds] = "tallies"
+  for (k = 1; k <= kinds; k++) if (list[names[k]] != "") json = json "," quoted(names[k]) ":[" list[names[k]] "]"
+  if (lag != "") json = json ",\"lagSeconds\":" lag
+  if (files != "") json = json ",\"files\":" files
+  if (live != "") json = json ",\"liveBytes\":" live
+  if (oplog) json = json ",\"oplog\":true"
+  if (compression != "") json = json ",\"compression\":" compression
+  if (identity != "") json = json ",\"identity\":" identity
+  print "{" substr(json, 2) "}"
   }
 shared/contents.sh: |
   export CONTENTS="${CONTENTS:-$PWD/contents}"
 
   record() {
-    local kind="$1"
-    shift
-    printf '%s %s\n' "$kind" "$(printf %s "$*" | tr '\n' ' ')" >>"$CONTENTS"
+  local kind="$1"
+  shift
+  printf '%s %s\n' "$kind" "$(printf %s "$*" | tr '\n' ' ')" >>"$CONTENTS"
   }
 shared/drain.sh: |
   
@@ -8803,21 +8803,21 @@ shared/drain.sh: |
   DRAIN_PIECES=16
 
   drain() { # FILE
-    local file="$1" size blocks piece
-    size=$(stat -c %s "$file") || return
-    blocks=$((size / DRAIN_BLOCK / DRAIN_PIECES + 1))
-    piece=$((size / DRAIN_BLOCK / blocks))
-    while [ "$piece" -gt 0 ]; do
-      dd if="$file" of="$file.piece-$piece" bs="$DRAIN_BLOCK" skip=$((piece * blocks)) status=none || return
-      truncate -s $((piece * blocks * DRAIN_BLOCK)) "$file" || return
-      piece=$((piece - 1))
-    done
-    mv "$file" "$file.piece-0" || return
-    while [ -f "$file.piece-$piece" ]; do
-      cat "$file.piece-$piece" || return
-      rm "$file.piece-$piece" || return
-      piece=$((piece + 1))
-    done
+  local file="$1" size blocks piece
+  size=$(stat -c %s "$file") || return
+  blocks=$((size / DRAIN_BLOCK / DRAIN_PIECES + 1))
+  piece=$((size / DRAIN_BLOCK / blocks))
+  while [ "$piece" -gt 0 ]; do
+  dd if="$file" of="$file.piece-$piece" bs="$DRAIN_BLOCK" skip=$((piece * blocks)) status=none || return
+  truncate -s $((piece * blocks * DRAIN_BLOCK)) "$file" || return
+  piece=$((piece - 1))
+  done
+  mv "$file" "$file.piece-0" || return
+  while [ -f "$file.piece-$piece" ]; do
+  cat "$file.piece-$piece" || return
+  rm "$file.piece-$piece" || return
+  piece=$((piece + 1))
+  done
   }
 shared/fail.sh: |
   log=${TERMINATION_LOG:-/dev/termination-log}
@@ -8830,116 +8830,116 @@ shared/fail.sh: |
   mark_no_database() { failure_status=$NO_DATABASE_STATUS; }
 
   fail() { # TEXT...
-    "$failure_writer" "$*"
-    exit "$failure_status"
+  "$failure_writer" "$*"
+  exit "$failure_status"
   }
 
   print_failure() { printf '%s\n' "$1" >&2; } # TEXT
 
   publish_failure() { # TEXT
-    printf "%.${failure_length}s%s\n" "$1" "$failure_ending" | tee "$log" >&2
+  printf "%.${failure_length}s%s\n" "$1" "$failure_ending" | tee "$log" >&2
   }
 shared/hosts.sh: |
   
   is_same_host() { # HOST HOST
-    local word others
-    [ -n "$1" ] && [ -n "$2" ] || return 1
-    others=" $2 $(getent hosts "$2" 2>/dev/null | tr '\t\n' '  ' || true) "
-    for word in $1 $(getent hosts "$1" 2>/dev/null || true); do
-      case $others in *" $word "*) return 0 ;; esac
-    done
-    return 1
+  local word others
+  [ -n "$1" ] && [ -n "$2" ] || return 1
+  others=" $2 $(getent hosts "$2" 2>/dev/null | tr '\t\n' '  ' || true) "
+  for word in $1 $(getent hosts "$1" 2>/dev/null || true); do
+  case $others in *" $word "*) return 0 ;; esac
+  done
+  return 1
   }
 
   is_named_among() { # HOST NAMES
-    local name
-    for name in $2; do
-      case $1 in "$name" | "$name.$NAMESPACE" | "$name.$NAMESPACE.svc" | "$name.$NAMESPACE.svc."*) return 0 ;; esac
-    done
-    return 1
+  local name
+  for name in $2; do
+  case $1 in "$name" | "$name.$NAMESPACE" | "$name.$NAMESPACE.svc" | "$name.$NAMESPACE.svc."*) return 0 ;; esac
+  done
+  return 1
   }
 shared/memory.sh: |
   
   pod_memory() {
-    {
-      grep -hs '^[0-9]' /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes || true
-      awk '/^MemAvailable:/ { printf "%.0f\n", $2 * 1024 }' /proc/meminfo
-    } | sort -n | head -n 1
+  {
+  grep -hs '^[0-9]' /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes || true
+  awk '/^MemAvailable:/ { printf "%.0f\n", $2 * 1024 }' /proc/meminfo
+  } | sort -n | head -n 1
   }
 shared/one-server.sh: |
   
   NOT_REACHED=75
 
   until_reached() { # MISSED COMMAND...
-    local missed="$1" attempts=100 status errors
-    shift
-    while [ $attempts -gt 0 ]; do
-      status=0
-      { errors=$("$@" 2>&1 >&9 9>&-) || status=$?; } 9>&1
-      if [ $status = 0 ] || ! "$missed" $status "$errors"; then
-        if [ -n "$errors" ]; then printf '%s\n' "$errors" >&2; fi
-        return $status
-      fi
-      attempts=$((attempts - 1))
-    done
-    echo 'ERROR: The address no longer leads to the server that this run started on, as after a restart or failover.' \
-      "Use a Service that selects only the primary" >&2
-    return $NOT_REACHED
+  local missed="$1" attempts=100 status errors
+  shift
+  while [ $attempts -gt 0 ]; do
+  status=0
+  { errors=$("$@" 2>&1 >&9 9>&-) || status=$?; } 9>&1
+  if [ $status = 0 ] || ! "$missed" $status "$errors"; then
+  if [ -n "$errors" ]; then printf '%s\n' "$errors" >&2; fi
+  return $status
+  fi
+  attempts=$((attempts - 1))
+  done
+  echo 'ERROR: The address no longer leads to the server that this run started on, as after a restart or failover.' \
+  "Use a Service that selects only the primary" >&2
+  return $NOT_REACHED
   }
 shared/other-application.sh: |
   
   is_in_doubt() { [ -n "${ORIGINAL:-}" ] && [ -z "${REQUESTED_SERVICE:-}" ]; }
 
   is_original_service() { # HOST PORT
-    is_same_host "$1" "$ORIGINAL_HOST" || return 1
-    case " ${ORIGINAL_PORTS:-$2} " in *" $2 "*) ;; *) [ -z "$2" ] ;; esac
+  is_same_host "$1" "$ORIGINAL_HOST" || return 1
+  case " ${ORIGINAL_PORTS:-$2} " in *" $2 "*) ;; *) [ -z "$2" ] ;; esac
   }
 
   is_original_secret() { # HOST PORT
-    local port
-    is_same_host "$1" "$(SECRET_DIRECTORY=$ORIGINAL_DIRECTORY first_value host,PGHOST,=)" || return 1
-    port=$(SECRET_DIRECTORY=$ORIGINAL_DIRECTORY first_value port,PGPORT,=)
-    [ "${port:-$2}" = "${2:-$port}" ]
+  local port
+  is_same_host "$1" "$(SECRET_DIRECTORY=$ORIGINAL_DIRECTORY first_value host,PGHOST,=)" || return 1
+  port=$(SECRET_DIRECTORY=$ORIGINAL_DIRECTORY first_value port,PGPORT,=)
+  [ "${port:-$2}" = "${2:-$port}" ]
   }
 
   is_target_server() { # HOST PORT
-    local name
-    if is_named_among "$1" "$TARGET_HOSTS"; then return 0; fi
-    [ "${2:-${SERVICE_PORT:-}}" = "${SERVICE_PORT:-$2}" ] || return 1
-    for name in $TARGET_HOSTS; do
-      if is_same_host "$1" "$name.$NAMESPACE.svc"; then return 0; fi
-    done
-    return 1
+  local name
+  if is_named_among "$1" "$TARGET_HOSTS"; then return 0; fi
+  [ "${2:-${SERVICE_PORT:-}}" = "${SERVICE_PORT:-$2}" ] || return 1
+  for name in $TARGET_HOSTS; do
+  if is_same_host "$1" "$name.$NAMESPACE.svc"; then return 0; fi
+  done
+  return 1
   }
 
   reject_server() { # PROBLEM
-    local service="${PLAN_SERVICE:-$SERVICE}"
-    fail_restore "$1. Correct the target's Secret or Service." \
-      "If the Service $service leads to the server that you mean, pass --parameter service=$service."
+  local service="${PLAN_SERVICE:-$SERVICE}"
+  fail_restore "$1. Correct the target's Secret or Service." \
+  "If the Service $service leads to the server that you mean, pass --parameter service=$service."
   }
 
   may_reach_original() {
-    is_in_doubt && [ -z "$has_own_server" ] && { [ -n "$IS_HOSTED" ] || [ -z "${new_name:-}" ]; }
+  is_in_doubt && [ -z "$has_own_server" ] && { [ -n "$IS_HOSTED" ] || [ -z "${new_name:-}" ]; }
   }
 
   require_target_server() { # HOST PORT
-    local host="$1" port="$2"
-    export has_own_server=''
-    is_in_doubt || return 0
-    if [ -z "$IS_HOSTED" ] && is_target_server "$host" "$port"; then
-      has_own_server=true
-    elif may_reach_original && { is_original_service "$host" "$port" || is_original_secret "$host" "$port"; }; then
-      reject_server "The restore would overwrite the original, $ORIGINAL, because the target leads to $host"
-    elif [ -n "$TARGET_HOSTS" ] && ! is_named_among "$host" "$SERVICE $PLAN_SERVICE"; then
-      is_target_server "$host" "$port" ||
-        reject_server "The target's Secret leads to $host, which is not the target's server"
-    fi
+  local host="$1" port="$2"
+  export has_own_server=''
+  is_in_doubt || return 0
+  if [ -z "$IS_HOSTED" ] && is_target_server "$host" "$port"; then
+  has_own_server=true
+  elif may_reach_original && { is_original_service "$host" "$port" || is_original_secret "$host" "$port"; }; then
+  reject_server "The restore would overwrite the original, $ORIGINAL, because the target leads to $host"
+  elif [ -n "$TARGET_HOSTS" ] && ! is_named_among "$host" "$SERVICE $PLAN_SERVICE"; then
+  is_target_server "$host" "$port" ||
+  reject_server "The target's Secret leads to $host, which is not the target's server"
+  fi
   }
 
   require_other_identity() { # COMMAND..., which prints the identity of the target's data directory
-    if may_reach_original && [ -n "$ORIGINAL_IDENTITY" ] && [ "$("$@" 2>/dev/null)" = "$ORIGINAL_IDENTITY" ]; then
-      reject_server "The target's server is that of the original, $ORIGINAL, or a clone of it"
-    fi
+  if may_reach_original && [ -n "$ORIGINAL_IDENTITY" ] && [ "$("$@" 2>/dev/null)" = "$ORIGINAL_IDENTITY" ]; then
+  reject_server "The target's server is that of the original, $ORIGINAL, or a clone of it"
+  fi
   }
 shared/refusals.sh: |
   
@@ -8947,21 +8947,21 @@ shared/refusals.sh: |
   REFUSALS="$REFUSALS|the database system is "
 
   is_refusal() { # OUTPUT
-    printf '%s\n' "$1" | sed -E '/^([[:space:]]|DETAIL:|HINT:|$)/d' | tail -n 1 | grep -qE "$REFUSALS"
+  printf '%s\n' "$1" | sed -E '/^([[:space:]]|DETAIL:|HINT:|$)/d' | tail -n 1 | grep -qE "$REFUSALS"
   }
 
   await_server() { # COMMAND...
-    local seconds="${CONNECT_WAIT_SECONDS:-30}" began output
-    case $seconds in *[!0-9]*) fail 'CONNECT_WAIT_SECONDS must be a whole number. Correct it in the Secret.' ;; esac
-    began=$(date +%s)
-    until output=$("$@" 2>&1 </dev/null); do
-      is_refusal "$output" || return 0
-      if [ $(($(date +%s) - began)) -ge "$seconds" ]; then
-        echo "The server has refused connections for $seconds seconds." >&2
-        return 0
-      fi
-      sleep 1
-    done
+  local seconds="${CONNECT_WAIT_SECONDS:-30}" began output
+  case $seconds in *[!0-9]*) fail 'CONNECT_WAIT_SECONDS must be a whole number. Correct it in the Secret.' ;; esac
+  began=$(date +%s)
+  until output=$("$@" 2>&1 </dev/null); do
+  is_refusal "$output" || return 0
+  if [ $(($(date +%s) - began)) -ge "$seconds" ]; then
+  echo "The server has refused connections for $seconds seconds." >&2
+  return 0
+  fi
+  sleep 1
+  done
   }
 shared/restore-cancel.sh: |
   
@@ -8970,73 +8970,73 @@ shared/restore-cancel.sh: |
   spare_process() { echo "$1" >>"$RESTORE_STATE/spared"; } # PID
 
   uninterrupted() { # COMMAND...
-    local result
-    : >"$RESTORE_STATE/shielded"
-    "$@"
-    result=$?
-    rm "$RESTORE_STATE/shielded"
-    if was_cancelled && [ ! -e "$RESTORE_STATE/ending" ]; then exit 143; fi
-    return "$result"
+  local result
+  : >"$RESTORE_STATE/shielded"
+  "$@"
+  result=$?
+  rm "$RESTORE_STATE/shielded"
+  if was_cancelled && [ ! -e "$RESTORE_STATE/ending" ]; then exit 143; fi
+  return "$result"
   }
 
   cancel() { # PID, or empty if the steps have not started
-    local found="$1" stopped=''
-    : >"$RESTORE_STATE/cancelled"
-    while [ -n "$found" ]; do
-      kill -STOP $found || true
-      stopped="$stopped $found"
-      found=$(other_children "$stopped")
-    done
-    if [ ! -e "$RESTORE_STATE/shielded" ] && [ ! -e "$RESTORE_STATE/ending" ]; then kill -TERM $stopped || true; fi
-    kill -CONT $stopped || true
+  local found="$1" stopped=''
+  : >"$RESTORE_STATE/cancelled"
+  while [ -n "$found" ]; do
+  kill -STOP $found || true
+  stopped="$stopped $found"
+  found=$(other_children "$stopped")
+  done
+  if [ ! -e "$RESTORE_STATE/shielded" ] && [ ! -e "$RESTORE_STATE/ending" ]; then kill -TERM $stopped || true; fi
+  kill -CONT $stopped || true
   } 2>/dev/null
 
   other_children() { # PIDS
-    local parents=" $1 " spared file line pid
-    spared=$(tr '\n' ' ' <"$RESTORE_STATE/spared")
-    for file in /proc/[0-9]*/stat; do
-      read -r line <"$file" || continue
-      pid=${line%% *}
-      line=${line##*) ? }
-      case $parents$spared in *" $pid "*) continue ;; esac
-      case $parents in *" ${line%% *} "*) printf '%s ' "$pid" ;; esac
-    done
+  local parents=" $1 " spared file line pid
+  spared=$(tr '\n' ' ' <"$RESTORE_STATE/spared")
+  for file in /proc/[0-9]*/stat; do
+  read -r line <"$file" || continue
+  pid=${line%% *}
+  line=${line##*) ? }
+  case $parents$spared in *" $pid "*) continue ;; esac
+  case $parents in *" ${line%% *} "*) printf '%s ' "$pid" ;; esac
+  done
   }
 shared/restore-destination.sh: |
   
   choose_destination() { # STORED NAMED USUAL
-    local stored="$1" named="$2" usual="$3" selected="$1"
-    if [ "${DATABASE:-*}" != '*' ]; then
-      has_line "$stored" "$DATABASE" || fail_restore "The Backup has no database $DATABASE. It has $(listed "$stored")."
-      selected=$DATABASE
-    fi
-    new_name=${INTO:-}
-    if [ -n "$new_name" ]; then
-      is_one_line "$selected" || fail_restore 'The parameter into needs one database. Pass --parameter database=NAME too.'
-    elif [ "$named" = "$selected" ] || [ "${DATABASE:-}" = '*' ]; then
-      return 0
-    elif [ -z "$named" ]; then
-      check_mentioned_database "$stored"
-    elif [ "$named" = "$usual" ] && [ -z "${OTHER_TARGET:-}" ]; then
-      [ -n "${PLAN_SELECTS:-}${DATABASE:-}" ] || has_line "$stored" "$named" || reject_destination "$stored" "$named"
-    elif is_one_line "$stored" && [ -z "${PLAN_SELECTS:-}" ]; then
-      new_name=$named
-    else
-      reject_destination "$stored" "$named"
-    fi
+  local stored="$1" named="$2" usual="$3" selected="$1"
+  if [ "${DATABASE:-*}" != '*' ]; then
+  has_line "$stored" "$DATABASE" || fail_restore "The Backup has no database $DATABASE. It has $(listed "$stored")."
+  selected=$DATABASE
+  fi
+  new_name=${INTO:-}
+  if [ -n "$new_name" ]; then
+  is_one_line "$selected" || fail_restore 'The parameter into needs one database. Pass --parameter database=NAME too.'
+  elif [ "$named" = "$selected" ] || [ "${DATABASE:-}" = '*' ]; then
+  return 0
+  elif [ -z "$named" ]; then
+  check_mentioned_database "$stored"
+  elif [ "$named" = "$usual" ] && [ -z "${OTHER_TARGET:-}" ]; then
+  [ -n "${PLAN_SELECTS:-}${DATABASE:-}" ] || has_line "$stored" "$named" || reject_destination "$stored" "$named"
+  elif is_one_line "$stored" && [ -z "${PLAN_SELECTS:-}" ]; then
+  new_name=$named
+  else
+  reject_destination "$stored" "$named"
+  fi
   }
 
   check_mentioned_database() { # STORED
-    [ -n "${OTHER_TARGET:-}" ] || return 0
-    case ${MENTIONED_DB_NAME:-} in '' | postgres | mysql) return 0 ;; esac
-    has_line "$1" "$MENTIONED_DB_NAME" || reject_destination "$1" "$MENTIONED_DB_NAME"
+  [ -n "${OTHER_TARGET:-}" ] || return 0
+  case ${MENTIONED_DB_NAME:-} in '' | postgres | mysql) return 0 ;; esac
+  has_line "$1" "$MENTIONED_DB_NAME" || reject_destination "$1" "$MENTIONED_DB_NAME"
   }
 
   reject_destination() { # STORED NAMED
-    fail_restore "The Secret names the database $2, but the Backup has $(listed "$1")." \
-      "${RENAME_ADVICE:-To restore one database, pass --parameter database=NAME --parameter into=DESTINATION.}" \
-      "To overwrite all of them under their own names on ${PGHOST:-${DB_HOST:-its server}}," \
-      "pass --parameter 'database=*'."
+  fail_restore "The Secret names the database $2, but the Backup has $(listed "$1")." \
+  "${RENAME_ADVICE:-To restore one database, pass --parameter database=NAME --parameter into=DESTINATION.}" \
+  "To overwrite all of them under their own names on ${PGHOST:-${DB_HOST:-its server}}," \
+  "pass --parameter 'database=*'."
   }
 
   has_line() { printf '%s\n' "$1" | grep -xFe "$2" >/dev/null; } # LINES LINE
@@ -9051,30 +9051,30 @@ shared/restore-frame.sh: |
   trap 'exit 143' TERM INT QUIT
 
   run_restore() { # [COMMAND...], which replaces run_steps
-    local status=0
-    RESTORE_STATE=$(mktemp -d "$PWD/restore.XXXXXX")
-    export RESTORE_STATE
-    touch "$RESTORE_STATE/remarks" "$RESTORE_STATE/spared"
-    stage unchanged
-    if [ $# = 0 ]; then set -- run_steps; fi
-    trap 'trap "" TERM INT QUIT; cancel "${!:-}"' TERM INT QUIT
-    (
-      set_traps
-      "$@"
-    ) &
-    wait $! || status=$?
-    trap '' TERM INT QUIT
-    if [ $status != 0 ] && was_cancelled; then
-      if wait $!; then status=0; else status=143; fi
-    fi
-    report_result $status
+  local status=0
+  RESTORE_STATE=$(mktemp -d "$PWD/restore.XXXXXX")
+  export RESTORE_STATE
+  touch "$RESTORE_STATE/remarks" "$RESTORE_STATE/spared"
+  stage unchanged
+  if [ $# = 0 ]; then set -- run_steps; fi
+  trap 'trap "" TERM INT QUIT; cancel "${!:-}"' TERM INT QUIT
+  (
+  set_traps
+  "$@"
+  ) &
+  wait $! || status=$?
+  trap '' TERM INT QUIT
+  if [ $status != 0 ] && was_cancelled; then
+  if wait $!; then status=0; else status=143; fi
+  fi
+  report_result $status
   }
 
   run_steps() {
-    set_traps
-    resolve_destination
-    check_destination
-    load_backup
+  set_traps
+  resolve_destination
+  check_destination
+  load_backup
   }
 
   on_failure() { undo_action=$1; } # FUNCTION
@@ -9082,32 +9082,32 @@ shared/restore-frame.sh: |
   at_end() { end_action=$1; } # FUNCTION
 
   set_traps() {
-    trap 'exit 143' TERM
-    trap 'end_steps $?' EXIT
-    if was_cancelled; then exit 143; fi
+  trap 'exit 143' TERM
+  trap 'end_steps $?' EXIT
+  if was_cancelled; then exit 143; fi
   }
 
   end_steps() { # STATUS
-    set +e
-    trap : TERM
-    : >"$RESTORE_STATE/ending"
-    if [ "$1" != 0 ]; then "${undo_action:-:}"; fi
-    "${end_action:-:}"
-    exit "$1"
+  set +e
+  trap : TERM
+  : >"$RESTORE_STATE/ending"
+  if [ "$1" != 0 ]; then "${undo_action:-:}"; fi
+  "${end_action:-:}"
+  exit "$1"
   }
 shared/restore-report.sh: |
   
   stage() { # unchanged|partly-changed|restored [SENTENCE...]
-    local code="$1" usual message
-    shift
-    case $code in
-      unchanged) usual='The target was not changed.' ;;
-      partly-changed) usual='The target may be partly restored. Run the restore again.' ;;
-      restored) usual='The target was restored.' ;;
-    esac
-    printf '%s %s\n' "$code" "${*:-$usual}" >"$RESTORE_STATE/stage"
-    message=$(failure_message) || return 1
-    write_message "$message"
+  local code="$1" usual message
+  shift
+  case $code in
+  unchanged) usual='The target was not changed.' ;;
+  partly-changed) usual='The target may be partly restored. Run the restore again.' ;;
+  restored) usual='The target was restored.' ;;
+  esac
+  printf '%s %s\n' "$code" "${*:-$usual}" >"$RESTORE_STATE/stage"
+  message=$(failure_message) || return 1
+  write_message "$message"
   }
 
   current_outcome() { sed 's/ .*//;q' "$RESTORE_STATE/stage"; }
@@ -9118,64 +9118,64 @@ shared/restore-report.sh: |
   set_cause() { was_cancelled || printf %s "$*" >"$RESTORE_STATE/cause"; } # TEXT...
 
   fail_restore() { # TEXT...
-    set_cause "$@"
-    exit 1
+  set_cause "$@"
+  exit 1
   }
 
   remark() { # warning|note TEXT...
-    local kind="$1"
-    shift
-    printf '%s: %.490s\n' "$kind" "$(printf %s "$*" | tr '\n' ' ')" >>"$RESTORE_STATE/remarks"
+  local kind="$1"
+  shift
+  printf '%s: %.490s\n' "$kind" "$(printf %s "$*" | tr '\n' ' ')" >>"$RESTORE_STATE/remarks"
   }
 
   report_destination() { # TEXT...
-    printf 'destination: %.300s\n' "$*" | tee "$RESTORE_STATE/destination"
+  printf 'destination: %.300s\n' "$*" | tee "$RESTORE_STATE/destination"
   }
 
   write_message() { printf '%s\n' "$1" >"${TERMINATION_LOG:-/dev/termination-log}"; } # TEXT
 
   closing_lines() { # OUTCOME
-    if [ -f "$RESTORE_STATE/destination" ]; then cat "$RESTORE_STATE/destination"; fi
-    echo "outcome: $1"
+  if [ -f "$RESTORE_STATE/destination" ]; then cat "$RESTORE_STATE/destination"; fi
+  echo "outcome: $1"
   }
 
   failure_message() {
-    local cause='The restore was interrupted.' state ending length=200
-    if has_cause; then cause=$(tr '\n' ' ' <"$RESTORE_STATE/cause"); fi
-    state=$(cat "$RESTORE_STATE/stage")
-    ending=${state#* }
-    if [ ${#ending} -lt 390 ]; then length=$((590 - ${#ending})); fi
-    printf "%.${length}s %s\n" "$cause" "$ending"
-    closing_lines "${state%% *}"
+  local cause='The restore was interrupted.' state ending length=200
+  if has_cause; then cause=$(tr '\n' ' ' <"$RESTORE_STATE/cause"); fi
+  state=$(cat "$RESTORE_STATE/stage")
+  ending=${state#* }
+  if [ ${#ending} -lt 390 ]; then length=$((590 - ${#ending})); fi
+  printf "%.${length}s %s\n" "$cause" "$ending"
+  closing_lines "${state%% *}"
   }
 
   success_message() {
-    local line size=0 LC_ALL=C
-    while IFS= read -r line; do
-      size=$((size + ${#line} + 1))
-      if [ $size -le 3700 ]; then printf '%s\n' "$line"; fi
-    done <"$RESTORE_STATE/remarks"
-    closing_lines restored
+  local line size=0 LC_ALL=C
+  while IFS= read -r line; do
+  size=$((size + ${#line} + 1))
+  if [ $size -le 3700 ]; then printf '%s\n' "$line"; fi
+  done <"$RESTORE_STATE/remarks"
+  closing_lines restored
   }
 
   report_result() { # STATUS of the steps
-    local status="$1" message
-    case $status in
-      0) message=$(success_message) ;;
-      137)
-        has_cause || set_cause "The restore was interrupted; check the pod's log and its memory limit."
-        message=$(failure_message)
-        ;;
-      143) message=$(failure_message) ;;
-      *)
-        has_cause || set_cause "The restore failed with status $status. See the log of the pod."
-        message=$(failure_message)
-        status=1
-        ;;
-    esac
-    write_message "$message"
-    printf '%s\n' "$message" >&2
-    return "$status"
+  local status="$1" message
+  case $status in
+  0) message=$(success_message) ;;
+  137)
+  has_cause || set_cause "The restore was interrupted; check the pod's log and its memory limit."
+  message=$(failure_message)
+  ;;
+  143) message=$(failure_message) ;;
+  *)
+  has_cause || set_cause "The restore failed with status $status. See the log of the pod."
+  message=$(failure_message)
+  status=1
+  ;;
+  esac
+  write_message "$message"
+  printf '%s\n' "$message" >&2
+  return "$status"
   }
 shared/sql-check.awk: |
   
@@ -9183,95 +9183,95 @@ shared/sql-check.awk: |
   { rest = rest $0 "\n" }
 
   function comment_length() {
-    if (match(rest, /^([ \t\r\n]+|\/\*([^*]|\*+[^*\/])*\*+\/)/)) return RLENGTH
-    if (is_mysql && match(rest, /^(--\n|(#|--[ \t])[^\n]*)/)) return RLENGTH
-    if (!is_mysql && match(rest, /^--[^\n]*/)) return RLENGTH
-    if (!is_mysql && first == "" && match(rest, /^\.[^\n]*/)) return RLENGTH
-    return 0
+  if (match(rest, /^([ \t\r\n]+|\/\*([^*]|\*+[^*\/])*\*+\/)/)) return RLENGTH
+  if (is_mysql && match(rest, /^(--\n|(#|--[ \t])[^\n]*)/)) return RLENGTH
+  if (!is_mysql && match(rest, /^--[^\n]*/)) return RLENGTH
+  if (!is_mysql && first == "" && match(rest, /^\.[^\n]*/)) return RLENGTH
+  return 0
   }
 
   function token_length() {
-    if (is_mysql && match(rest, /^('([^'\\]|\\.)*'|"([^"\\]|\\.)*")/)) return RLENGTH
-    if (match(rest, /^('[^']*'|"[^"]*"|`[^`]*`|\[[^]]*\]|[A-Za-z0-9_.@$]+)/)) return RLENGTH
-    return 1
+  if (is_mysql && match(rest, /^('([^'\\]|\\.)*'|"([^"\\]|\\.)*")/)) return RLENGTH
+  if (match(rest, /^('[^']*'|"[^"]*"|`[^`]*`|\[[^]]*\]|[A-Za-z0-9_.@$]+)/)) return RLENGTH
+  return 1
   }
 
   function starts_query(word) {
-    if (depth > 0 || !has_select || line == previous_line) return 0
-    if (previous ~ /^(UNION|INTERSECT|EXCEPT|ALL|DISTINCT)$/) return 0
-    return word == "SELECT" || (word == "WITH" && toupper(rest) !~ /^[ \t\n]+(ROLLUP|TIES)/)
+  if (depth > 0 || !has_select || line == previous_line) return 0
+  if (previous ~ /^(UNION|INTERSECT|EXCEPT|ALL|DISTINCT)$/) return 0
+  return word == "SELECT" || (word == "WITH" && toupper(rest) !~ /^[ \t\n]+(ROLLUP|TIES)/)
   }
 
   function end_statement(   is_query) {
-    is_query = (first ~ /^(SELECT|WITH|VALUES|[(])$/ && !has_into)
-    if (is_query) print "SELECT 'check-line " first_line "';"
-    print text
-    if (first != "") print ";"
-    if (is_query) print "SELECT 'check-end';"
-    text = first = ""
-    depth = has_select = has_into = 0
+  is_query = (first ~ /^(SELECT|WITH|VALUES|[(])$/ && !has_into)
+  if (is_query) print "SELECT 'check-line " first_line "';"
+  print text
+  if (first != "") print ";"
+  if (is_query) print "SELECT 'check-end';"
+  text = first = ""
+  depth = has_select = has_into = 0
   }
 
   function note_token(word) {
-    if (starts_query(word)) end_statement()
-    if (first == "") {
-      first = word
-      first_line = line
-    }
-    depth += (word == "(") - (word == ")")
-    if (depth == 0 && word == "SELECT") has_select = 1
-    if (depth == 0 && word == "INTO") has_into = 1
-    previous = word
-    previous_line = line
+  if (starts_query(word)) end_statement()
+  if (first == "") {
+  first = word
+  first_line = line
+  }
+  depth += (word == "(") - (word == ")")
+  if (depth == 0 && word == "SELECT") has_select = 1
+  if (depth == 0 && word == "INTO") has_into = 1
+  previous = word
+  previous_line = line
   }
 
   END {
-    line = 1
-    while (rest != "") {
-      skipped = comment_length()
-      token = substr(rest, 1, skipped ? skipped : token_length())
-      rest = substr(rest, length(token) + 1)
-      if (token == ";") {
-        end_statement()
-        continue
-      }
-      if (!skipped) note_token(toupper(token))
-      text = text token
-      line += gsub(/\n/, "", token)
-    }
-    end_statement()
+  line = 1
+  while (rest != "") {
+  skipped = comment_length()
+  token = substr(rest, 1, skipped ? skipped : token_length())
+  rest = substr(rest, length(token) + 1)
+  if (token == ";") {
+  end_statement()
+  continue
+  }
+  if (!skipped) note_token(toupper(token))
+  text = text token
+  line += gsub(/\n/, "", token)
+  }
+  end_statement()
   }
 shared/sql-check.sh: |
   
   print_check() { printf '%s\n' "$CHECK" | awk -f "${0%/*}/../shared/sql-check.awk"; }
 
   judge_check() { # FILE with the output of that SQL, and a TABLE for the example
-    local where
-    where=$(awk '
-      /^check-line [0-9]+$/ { where = " in line " $2; rows = 0; next }
-      $0 == "check-end" && rows == 1 { where = ""; next }
-      $0 == "1" { rows++; answers++; next }
-      { has_failed = 1; exit }
-      END { print where; exit (has_failed || !answers || where != "") }' "$1") ||
-      fail "The check did not return 1$where. Write it as a condition, such as SELECT count(*) > 0 FROM $2."
+  local where
+  where=$(awk '
+  /^check-line [0-9]+$/ { where = " in line " $2; rows = 0; next }
+  $0 == "check-end" && rows == 1 { where = ""; next }
+  $0 == "1" { rows++; answers++; next }
+  { has_failed = 1; exit }
+  END { print where; exit (has_failed || !answers || where != "") }' "$1") ||
+  fail "The check did not return 1$where. Write it as a condition, such as SELECT count(*) > 0 FROM $2."
   }
 shared/tally.awk: |
   
   /^[0-9]+ ./ {
-    database = substr($0, length($1) + 2)
-    if (!seen[database]++) order[++databases] = database
-    rows = $1 + 0 > 1000 ? 1000 : $1 + 0
-    unit = rows < 10 ? 1 : rows < 100 ? 10 : 100
-    tables[database, rows - rows % unit]++
+  database = substr($0, length($1) + 2)
+  if (!seen[database]++) order[++databases] = database
+  rows = $1 + 0 > 1000 ? 1000 : $1 + 0
+  unit = rows < 10 ? 1 : rows < 100 ? 10 : 100
+  tables[database, rows - rows % unit]++
   }
 
   END {
-    for (i = 1; i <= databases; i++) {
-      tally = ""
-      for (rows = 1; rows <= 1000; rows += rows < 10 ? 1 : rows < 100 ? 10 : 100)
-        if ((order[i], rows) in tables) tally = tally " " rows "x" tables[order[i], rows]
-      print "tallies " order[i] "=" substr(tally, 2)
-    }
+  for (i = 1; i <= databases; i++) {
+  tally = ""
+  for (rows = 1; rows <= 1000; rows += rows < 10 ? 1 : rows < 100 ? 10 : 100)
+  if ((order[i], rows) in tables) tally = tally " " rows "x" tables[order[i], rows]
+  print "tallies " order[i] "=" substr(tally, 2)
+  }
   }
 shared/tally.sh: |
   
@@ -9280,147 +9280,147 @@ shared/tally.sh: |
   is_countable() { [ "$(stat -Lc %s "$1")" -le "$MAX_COUNTED_BYTES" ]; } # FILE
 
   record_tallies() { # COMMAND...
-    local counts
-    if counts=$("$@" 2>/dev/null); then
-      printf '%s\n' "$counts" | LC_ALL=C awk -f "${0%/*}/../shared/tally.awk" >>"$CONTENTS" || true
-    else
-      echo 'The rows could not be counted, so this Backup is compared with others only by its size.' >&2
-    fi
+  local counts
+  if counts=$("$@" 2>/dev/null); then
+  printf '%s\n' "$counts" | LC_ALL=C awk -f "${0%/*}/../shared/tally.awk" >>"$CONTENTS" || true
+  else
+  echo 'The rows could not be counted, so this Backup is compared with others only by its size.' >&2
+  fi
   }
 shared/unmatched.awk: |
   
   function plain(name) {
-    gsub(/["\047`]/, "", name)
-    if (noun == "table") sub(/.*\./, "", name)
-    return tolower(name)
+  gsub(/["\047`]/, "", name)
+  if (noun == "table") sub(/.*\./, "", name)
+  return tolower(name)
   }
 
   function letters(name) {
-    gsub(/[0-9]/, "", name)
-    return name
+  gsub(/[0-9]/, "", name)
+  return name
   }
 
   function is_typo(a, b,    i) {
-    if ((length(a) < 4 && length(b) < 4) || letters(a) == letters(b)) return 0
-    for (i = 1; substr(a, i, 1) == substr(b, i, 1);) i++
-    return substr(a, i + 1) == substr(b, i + 1) || substr(a, i) == substr(b, i + 1) || substr(a, i + 1) == substr(b, i) ||
-      (substr(a, i, 2) == substr(b, i + 1, 1) substr(b, i, 1) && substr(a, i + 2) == substr(b, i + 2))
+  if ((length(a) < 4 && length(b) < 4) || letters(a) == letters(b)) return 0
+  for (i = 1; substr(a, i, 1) == substr(b, i, 1);) i++
+  return substr(a, i + 1) == substr(b, i + 1) || substr(a, i) == substr(b, i + 1) || substr(a, i + 1) == substr(b, i) ||
+  (substr(a, i, 2) == substr(b, i + 1, 1) substr(b, i, 1) && substr(a, i + 2) == substr(b, i + 2))
   }
 
   function similar_name(entry,    words, count, i, key) {
-    count = split(entry, words, /[][ \t;:|]+/)
-    words[0] = entry
-    for (i = 0; i <= count; i++) if (plain(words[i]) in names) return names[plain(words[i])]
-    for (i = 0; i <= count; i++) for (key in names) if (is_typo(plain(words[i]), key)) return names[key]
-    return ""
+  count = split(entry, words, /[][ \t;:|]+/)
+  words[0] = entry
+  for (i = 0; i <= count; i++) if (plain(words[i]) in names) return names[plain(words[i])]
+  for (i = 0; i <= count; i++) for (key in names) if (is_typo(plain(words[i]), key)) return names[key]
+  return ""
   }
 
   FILENAME != "-" { if ($0 != "") names[plain($0)] = $0; next }
   $0 == "" || /\*/ { next }
   (name = similar_name($0)) == "" { others = others (others == "" ? "" : ", ") $0; next }
   {
-    print "warning: The entry " $0 " in " parameter " matches no " noun ", so the Backup has " name "." \
-      " To leave that out, write it in this way, with commas between the entries. Otherwise remove the entry."
+  print "warning: The entry " $0 " in " parameter " matches no " noun ", so the Backup has " name "." \
+  " To leave that out, write it in this way, with commas between the entries. Otherwise remove the entry."
   }
   END { if (others != "") print "note: These entries in " parameter " match no " noun ": " others "." }
 shared/unmatched.sh: |
   
   report_unmatched() { # PARAMETER database|table FILE
-    LC_ALL=C awk -v parameter="$1" -v noun="$2" -f "${0%/*}/../shared/unmatched.awk" "$3" -
+  LC_ALL=C awk -v parameter="$1" -v noun="$2" -f "${0%/*}/../shared/unmatched.awk" "$3" -
   }
 sqlite/check.sh: |
   
   query() { sqlite3 -bail -readonly 'file:copy?immutable=1' "$1" </dev/null; }
 
   passes() {
-    local subject="$1" sql="$2"
-    if query "$sql" >reply 2>&1; then
-      if [ "$(cat reply)" = ok ]; then return 0; fi
-    elif ! reports_damage; then
-      return 1
-    fi
-    fail "$subject is damaged, encrypted or too new for SQLite $(sqlite3 -version | cut -d ' ' -f 1): $(cause)."
+  local subject="$1" sql="$2"
+  if query "$sql" >reply 2>&1; then
+  if [ "$(cat reply)" = ok ]; then return 0; fi
+  elif ! reports_damage; then
+  return 1
+  fi
+  fail "$subject is damaged, encrypted or too new for SQLite $(sqlite3 -version | cut -d ' ' -f 1): $(cause)."
   }
 
   check_copy() {
-    local subject="$1" pragma="$2" is_checked=true table
-    passes "$subject" "PRAGMA $pragma(1)" || is_checked=false
-    query "SELECT replace(name, '\"', '\"\"') FROM sqlite_master
-      WHERE type = 'table' AND name NOT GLOB 'sqlite_*'" >names 2>reply || fail "$subject cannot be read: $(cause)."
-    while IFS= read -r table; do
-      if passes "$subject" "SELECT 'ok' FROM (SELECT count(*) FROM \"$table\" WHERE 0)"; then
-        if $is_checked || passes "$subject" "PRAGMA $pragma(\"$table\")"; then continue; fi
-      fi
-      printf '%s (%s)\n' "$table" "$(cause)"
-      passes "$subject" "SELECT 'ok' FROM (SELECT count(*) FROM \"$table\" NOT INDEXED)" || true
-    done <names >skipped
+  local subject="$1" pragma="$2" is_checked=true table
+  passes "$subject" "PRAGMA $pragma(1)" || is_checked=false
+  query "SELECT replace(name, '\"', '\"\"') FROM sqlite_master
+  WHERE type = 'table' AND name NOT GLOB 'sqlite_*'" >names 2>reply || fail "$subject cannot be read: $(cause)."
+  while IFS= read -r table; do
+  if passes "$subject" "SELECT 'ok' FROM (SELECT count(*) FROM \"$table\" WHERE 0)"; then
+  if $is_checked || passes "$subject" "PRAGMA $pragma(\"$table\")"; then continue; fi
+  fi
+  printf '%s (%s)\n' "$table" "$(cause)"
+  passes "$subject" "SELECT 'ok' FROM (SELECT count(*) FROM \"$table\" NOT INDEXED)" || true
+  done <names >skipped
   }
 
   describe_skipped() {
-    local examples
-    examples=$(head -n 5 skipped | sed '$!s/$/, /' | tr -d '\n')
-    echo "The integrity check skipped $(wc -l <skipped) of $(wc -l <names) tables," \
-      "which need the application's own SQLite: $examples. Their data is included."
+  local examples
+  examples=$(head -n 5 skipped | sed '$!s/$/, /' | tr -d '\n')
+  echo "The integrity check skipped $(wc -l <skipped) of $(wc -l <names) tables," \
+  "which need the application's own SQLite: $examples. Their data is included."
   }
 sqlite/common.sh: |
   . "${0%/*}/../shared/fail.sh"
 
   cause() {
-    sed -E '/^\*\*\*/d; s/^[A-Za-z ]*[Ee]rror[^:]*: (in prepare, |stepping, )?//; s/ \([0-9]+\)$//; q' reply |
-      cut -c -150
+  sed -E '/^\*\*\*/d; s/^[A-Za-z ]*[Ee]rror[^:]*: (in prepare, |stepping, )?//; s/ \([0-9]+\)$//; q' reply |
+  cut -c -150
   }
 
   reports_damage() { grep -qE 'malformed|not a database|unsupported file format' reply; }
 sqlite/copy.sh: |
   
   require_readable() {
-    case $(LC_ALL=C stat "$file" 2>&1 >/dev/null) in *'No such file or directory') mark_no_database ;; esac
-    [ -f "$file" ] ||
-      fail "The Plan's parameters dataClaim and path name no file that user $(id -u) can see: $PLAN_PATH." \
-        "The path starts at the root of the claim, not of the application's container."
-    (true <"$file") 2>/dev/null || fail "$(denial read "$file")"
-    if has_hidden_log; then
-      fail "$PLAN_PATH $HIDDEN_LOG A Backup would lack the newest data. Mount the file's directory in the application."
-    fi
+  case $(LC_ALL=C stat "$file" 2>&1 >/dev/null) in *'No such file or directory') mark_no_database ;; esac
+  [ -f "$file" ] ||
+  fail "The Plan's parameters dataClaim and path name no file that user $(id -u) can see: $PLAN_PATH." \
+  "The path starts at the root of the claim, not of the application's container."
+  (true <"$file") 2>/dev/null || fail "$(denial read "$file")"
+  if has_hidden_log; then
+  fail "$PLAN_PATH $HIDDEN_LOG A Backup would lack the newest data. Mount the file's directory in the application."
+  fi
   }
 
   copy_closed() {
-    if ! uses_wal || [ -e "$file-wal" ]; then return 1; fi
-    cat "$file" >copy || return 1
-    [ ! -e "$file-wal" ] && cmp -s "$file" copy
+  if ! uses_wal || [ -e "$file-wal" ]; then return 1; fi
+  cat "$file" >copy || return 1
+  [ ! -e "$file-wal" ] && cmp -s "$file" copy
   }
 
   copy_database() {
-    local obstacle="$1"
-    if [ -n "$obstacle" ] && copy_closed 2>/dev/null; then return 0; fi
-    rm -f copy
-    sqlite3 -bail "$file" '.timeout 60000' BEGIN 'SELECT count(*) FROM sqlite_master' '.backup copy' >/dev/null 2>reply ||
-      fail "Cannot copy $PLAN_PATH: $(cause)." \
-        "${obstacle:-It must be an intact, unencrypted database that the application does not keep locked.}"
+  local obstacle="$1"
+  if [ -n "$obstacle" ] && copy_closed 2>/dev/null; then return 0; fi
+  rm -f copy
+  sqlite3 -bail "$file" '.timeout 60000' BEGIN 'SELECT count(*) FROM sqlite_master' '.backup copy' >/dev/null 2>reply ||
+  fail "Cannot copy $PLAN_PATH: $(cause)." \
+  "${obstacle:-It must be an intact, unencrypted database that the application does not keep locked.}"
   }
 sqlite/count.sh: |
   
   DATA_TABLES="pragma_table_list AS own WHERE schema = 'main' AND type = 'table' AND name NOT GLOB 'sqlite_*'
-    AND NOT EXISTS (SELECT 1 FROM pragma_table_list WHERE type = 'virtual' AND instr(own.name, name || '_') = 1)"
+  AND NOT EXISTS (SELECT 1 FROM pragma_table_list WHERE type = 'virtual' AND instr(own.name, name || '_') = 1)"
 
   query_each_table() { # EXPRESSION
-    local statements
-    statements=$(query "SELECT $1 FROM $DATA_TABLES") || return
-    printf '%s\n' "$statements" | sqlite3 -bail -readonly 'file:copy?immutable=1'
+  local statements
+  statements=$(query "SELECT $1 FROM $DATA_TABLES") || return
+  printf '%s\n' "$statements" | sqlite3 -bail -readonly 'file:copy?immutable=1'
   }
 
   count_rows() {
-    local counts rows
-    counts=$(query_each_table "format('SELECT count(*) FROM (SELECT 1 FROM \"%w\" NOT INDEXED LIMIT 1000);', name)") ||
-      return
-    for rows in 0 $counts; do printf '%s %s\n' "$rows" "$PLAN_PATH"; done
+  local counts rows
+  counts=$(query_each_table "format('SELECT count(*) FROM (SELECT 1 FROM \"%w\" NOT INDEXED LIMIT 1000);', name)") ||
+  return
+  for rows in 0 $counts; do printf '%s %s\n' "$rows" "$PLAN_PATH"; done
   }
 
   count_live_bytes() {
-    local totals
-    totals=$(query_each_table "format('SELECT %s FROM \"%w\" NOT INDEXED;',
-      (SELECT group_concat(format('total(length(\"%w\"))', name)) FROM pragma_table_info(own.name)), name)") || return
-    printf '%s\n' "$totals" | awk -F '|' '{ for (i = 1; i <= NF; i++) bytes += $i } END { printf "%.0f\n", bytes }'
+  local totals
+  totals=$(query_each_table "format('SELECT %s FROM \"%w\" NOT INDEXED;',
+  (SELECT group_concat(format('total(length(\"%w\"))', name)) FROM pragma_table_info(own.name)), name)") || return
+  printf '%s\n' "$totals" | awk -F '|' '{ for (i = 1; i <= NF; i++) bytes += $i } END { printf "%.0f\n", bytes }'
   }
 sqlite/dump.sh: |
   . "${0%/*}/../shared/contents.sh"
@@ -9442,8 +9442,8 @@ sqlite/dump.sh: |
   if is_countable copy; then record_tallies count_rows; fi
   if bytes=$(count_live_bytes 2>/dev/null); then record liveBytes "$bytes"; fi
   if [ ! -s names ]; then
-    record missing "$PLAN_PATH has no table." \
-      "Set the Plan's parameters dataClaim and path to the file that the application uses."
+  record missing "$PLAN_PATH has no table." \
+  "Set the Plan's parameters dataClaim and path to the file that the application uses."
   fi
   if [ -s skipped ]; then record unchecked "$(describe_skipped)"; fi
   if [ -n "$obstacle" ]; then echo "warning: A restore would fail. $obstacle" >&2; fi
@@ -9453,19 +9453,19 @@ sqlite/dump.sh: |
 sqlite/file.sh: |
   
   find_file() {
-    if [ -d "${DATA_PATH:-.}" ]; then
-      fail 'The parameters dataClaim and path name no file. Set them to the claim, and the database file in it.'
-    fi
-    file=$DATA_PATH
-    if [ -L "$file" ]; then
-      file=$(readlink -f "$file") || fail "$PLAN_PATH is a broken link. Set the parameter path to the file itself."
-    fi
-    directory=${file%/*}
+  if [ -d "${DATA_PATH:-.}" ]; then
+  fail 'The parameters dataClaim and path name no file. Set them to the claim, and the database file in it.'
+  fi
+  file=$DATA_PATH
+  if [ -L "$file" ]; then
+  file=$(readlink -f "$file") || fail "$PLAN_PATH is a broken link. Set the parameter path to the file itself."
+  fi
+  directory=${file%/*}
   }
 
   header() {
-    local path="$1" offset="$2" count="$3"
-    od -An -tu1 -j"$offset" -N"$count" "$path" | xargs
+  local path="$1" offset="$2" count="$3"
+  od -An -tu1 -j"$offset" -N"$count" "$path" | xargs
   }
   uses_wal() { [ "$(header "$file" 18 1)" = 2 ]; }
 
@@ -9473,23 +9473,23 @@ sqlite/file.sh: |
   HIDDEN_LOG='is in WAL mode and the application mounts only that file, so this pod cannot see its write-ahead log.'
 
   denial() {
-    local verb="$1" path="$2"
-    echo "User $(id -u) cannot $verb $path ($(stat -c 'owner %u, mode %a' "$path"))." \
-      "Set runAsUser to the owner, in the application's securityContext or the class's pods.securityContext."
+  local verb="$1" path="$2"
+  echo "User $(id -u) cannot $verb $path ($(stat -c 'owner %u, mode %a' "$path"))." \
+  "Set runAsUser to the owner, in the application's securityContext or the class's pods.securityContext."
   }
 
   find_obstacle() {
-    local path="$directory"
-    if [ -e "$file" ] && ! (true >>"$file") 2>/dev/null; then
-      denial write "$file"
-      return
-    fi
-    while [ ! -d "$path" ]; do path=${path%/*}; done
-    if mktemp "$path/.minutehand-XXXXXX" >reply 2>&1; then
-      rm "$(cat reply)"
-    elif ! grep -q 'No space' reply; then
-      denial write "$path"
-    fi
+  local path="$directory"
+  if [ -e "$file" ] && ! (true >>"$file") 2>/dev/null; then
+  denial write "$file"
+  return
+  fi
+  while [ ! -d "$path" ]; do path=${path%/*}; done
+  if mktemp "$path/.minutehand-XXXXXX" >reply 2>&1; then
+  rm "$(cat reply)"
+  elif ! grep -q 'No space' reply; then
+  denial write "$path"
+  fi
   }
 sqlite/replace.sh: |
   
@@ -9498,138 +9498,138 @@ sqlite/replace.sh: |
   on_target() { sqlite3 -bail -cmd '.timeout 15000' "$file" "$@" </dev/null >answer 2>reply; }
 
   fail_to_write() {
-    if grep -qE 'locked|busy' reply; then fail "The application keeps $PLAN_PATH locked. Stop it, and restore again."; fi
-    fail "Cannot write $PLAN_PATH: $(cause)." \
-      "Check the claim's free space, and the owner of the file and of its -wal and -shm."
+  if grep -qE 'locked|busy' reply; then fail "The application keeps $PLAN_PATH locked. Stop it, and restore again."; fi
+  fail "Cannot write $PLAN_PATH: $(cause)." \
+  "Check the claim's free space, and the owner of the file and of its -wal and -shm."
   }
 
   need_room() {
-    local needed=$(($1 * 21 / 20 + 262144)) used free
-    if [ -n "${stated_capacity:-}" ]; then
-      used=$(du -sk "$DATA_DIRECTORY" 2>/dev/null | cut -f 1) || true
-      free=$((stated_capacity - ${used:?} * 1024))
-    else
-      free=$(stat -fc '%a %S' "$DATA_DIRECTORY") || exit
-      free=$((${free% *} * ${free#* }))
-    fi
-    [ $needed -le $free ] ||
-      fail "The restore needs $((needed / 1048576 + 1)) MiB of free space on the claim:" \
-        "$(((needed - free) / 1048576 + 1)) MiB are missing. Enlarge the claim or delete files." \
-        'If it is larger, state its size with --parameter capacity=SIZE.'
+  local needed=$(($1 * 21 / 20 + 262144)) used free
+  if [ -n "${stated_capacity:-}" ]; then
+  used=$(du -sk "$DATA_DIRECTORY" 2>/dev/null | cut -f 1) || true
+  free=$((stated_capacity - ${used:?} * 1024))
+  else
+  free=$(stat -fc '%a %S' "$DATA_DIRECTORY") || exit
+  free=$((${free% *} * ${free#* }))
+  fi
+  [ $needed -le $free ] ||
+  fail "The restore needs $((needed / 1048576 + 1)) MiB of free space on the claim:" \
+  "$(((needed - free) / 1048576 + 1)) MiB are missing. Enlarge the claim or delete files." \
+  'If it is larger, state its size with --parameter capacity=SIZE.'
   }
 
   can_open() {
-    local size="$1" keep_log=off
-    [ -e "$file" ] || return 1
-    if [ ! -s "$file" ] && [ -s "$file-wal" ]; then return 1; fi
-    if [ -e "$file-wal" ]; then keep_log=on; fi
-    local trial='BEGIN IMMEDIATE; SELECT count(*) FROM sqlite_master; ROLLBACK'
-    if on_target ".dbconfig no_ckpt_on_close $keep_log" "$trial"; then return 0; fi
-    if reports_damage; then return 1; fi
-    need_room "$size"
-    fail_to_write
+  local size="$1" keep_log=off
+  [ -e "$file" ] || return 1
+  if [ ! -s "$file" ] && [ -s "$file-wal" ]; then return 1; fi
+  if [ -e "$file-wal" ]; then keep_log=on; fi
+  local trial='BEGIN IMMEDIATE; SELECT count(*) FROM sqlite_master; ROLLBACK'
+  if on_target ".dbconfig no_ckpt_on_close $keep_log" "$trial"; then return 0; fi
+  if reports_damage; then return 1; fi
+  need_room "$size"
+  fail_to_write
   }
 
   resume_wal() { on_target 'PRAGMA journal_mode = wal'; }
 
   prepare_overwrite() {
-    local size="$1" old growth
-    old=$(stat -Lc %s "$file")
-    growth=$((size > old ? size - old : 0))
-    if [ "$old" = 0 ]; then
-      need_room "$size"
-    elif [ "$(header "$file" 16 2)" != "$(header copy 16 2)" ]; then
-      need_room $((old + growth))
-      if uses_wal; then
-        at_end resume_wal
-        on_target 'PRAGMA journal_mode = delete' || fail_to_write
-      fi
-    elif uses_wal; then
-      need_room $((size + growth))
-    else
-      need_room "$size"
-    fi
+  local size="$1" old growth
+  old=$(stat -Lc %s "$file")
+  growth=$((size > old ? size - old : 0))
+  if [ "$old" = 0 ]; then
+  need_room "$size"
+  elif [ "$(header "$file" 16 2)" != "$(header copy 16 2)" ]; then
+  need_room $((old + growth))
+  if uses_wal; then
+  at_end resume_wal
+  on_target 'PRAGMA journal_mode = delete' || fail_to_write
+  fi
+  elif uses_wal; then
+  need_room $((size + growth))
+  else
+  need_room "$size"
+  fi
   }
 
   roll_back() {
-    on_target 'PRAGMA schema_version' || return
-    if [ "$(cat answer)" = "$old_version" ]; then stage unchanged; else stage restored; fi
+  on_target 'PRAGMA schema_version' || return
+  if [ "$(cat answer)" = "$old_version" ]; then stage unchanged; else stage restored; fi
   }
 
   overwrite() {
-    on_target 'PRAGMA schema_version' || fail_to_write
-    old_version=$(cat answer)
-    on_failure roll_back
-    stage partly-changed 'SQLite undoes an unfinished restore when it next opens the file,' \
-      'so keep its -journal or -wal. Run it again.'
-    if ! on_target '.restore copy'; then
-      stage unchanged
-      on_failure :
-      reports_damage || fail_to_write
-      return 1
-    fi
-    stage restored
-    on_target '.timeout 2000' 'PRAGMA wal_checkpoint(TRUNCATE)' || true
+  on_target 'PRAGMA schema_version' || fail_to_write
+  old_version=$(cat answer)
+  on_failure roll_back
+  stage partly-changed 'SQLite undoes an unfinished restore when it next opens the file,' \
+  'so keep its -journal or -wal. Run it again.'
+  if ! on_target '.restore copy'; then
+  stage unchanged
+  on_failure :
+  reports_damage || fail_to_write
+  return 1
+  fi
+  stage restored
+  on_target '.timeout 2000' 'PRAGMA wal_checkpoint(TRUNCATE)' || true
   }
 
   read_permissions() {
-    mode=644
-    owner=''
-    group=''
-    directory_mode=755
-    if [ -f ../roles ]; then read -r mode owner group directory_mode <../roles; fi
-    if [ -e "$file" ]; then
-      stat -c '%a %u %g' "$file" >current
-      read -r mode owner group <current
-    fi
+  mode=644
+  owner=''
+  group=''
+  directory_mode=755
+  if [ -f ../roles ]; then read -r mode owner group directory_mode <../roles; fi
+  if [ -e "$file" ]; then
+  stat -c '%a %u %g' "$file" >current
+  read -r mode owner group <current
+  fi
   }
 
   remove_new_file() { rm -f "$file$NEW"; }
 
   write_new_file() {
-    local size="$1" new="$file$NEW"
-    need_room "$size"
-    at_end remove_new_file
-    mkdir -p -m "$directory_mode" "$directory" 2>reply || fail_to_write
-    (umask 077 && cat copy >"$new") 2>reply || fail_to_write
-    sync "$new" 2>reply || fail_to_write
-    chgrp "$group" "$new" 2>/dev/null || true
-    chmod "$mode" "$new" 2>/dev/null || true
+  local size="$1" new="$file$NEW"
+  need_room "$size"
+  at_end remove_new_file
+  mkdir -p -m "$directory_mode" "$directory" 2>reply || fail_to_write
+  (umask 077 && cat copy >"$new") 2>reply || fail_to_write
+  sync "$new" 2>reply || fail_to_write
+  chgrp "$group" "$new" 2>/dev/null || true
+  chmod "$mode" "$new" 2>/dev/null || true
   }
 
   fail_to_move() {
-    if [ -n "$moved" ]; then stage partly-changed "$moved"; else stage unchanged; fi
-    fail "$1: $(cause)."
+  if [ -n "$moved" ]; then stage partly-changed "$moved"; else stage unchanged; fi
+  fail "$1: $(cause)."
   }
 
   set_aside() {
-    local aside suffix
-    aside=.damaged-$(date -u +%Y%m%dT%H%M%SZ)
-    while [ -e "$file$aside" ]; do aside=$aside-2; done
-    moved=''
-    stage partly-changed "Any previous files are at $PLAN_PATH or $PLAN_PATH$aside. Run the restore again."
-    for suffix in '' -wal -shm -journal; do
-      [ -e "$file$suffix" ] || continue
-      mv "$file$suffix" "$file$aside$suffix" 2>reply || fail_to_move "Cannot move $PLAN_PATH$suffix aside"
-      moved="The unreadable files were moved to $PLAN_PATH$aside*."
-    done
+  local aside suffix
+  aside=.damaged-$(date -u +%Y%m%dT%H%M%SZ)
+  while [ -e "$file$aside" ]; do aside=$aside-2; done
+  moved=''
+  stage partly-changed "Any previous files are at $PLAN_PATH or $PLAN_PATH$aside. Run the restore again."
+  for suffix in '' -wal -shm -journal; do
+  [ -e "$file$suffix" ] || continue
+  mv "$file$suffix" "$file$aside$suffix" 2>reply || fail_to_move "Cannot move $PLAN_PATH$suffix aside"
+  moved="The unreadable files were moved to $PLAN_PATH$aside*."
+  done
   }
 
   replace_file() {
-    set_aside
-    mv "$file$NEW" "$file" 2>reply || fail_to_move "Cannot create $PLAN_PATH"
-    sync "$directory" || true
-    stage restored
-    if [ -n "$moved" ]; then
-      echo "warning: $moved Restart the application, which may still have them open, and delete them later." >&2
-    else
-      echo "warning: $PLAN_PATH did not exist and was created." \
-        'Check that the application uses this path, and restart it.' >&2
-    fi
-    if [ -n "$owner" ] && [ "$owner" != "$(stat -c %u "$file")" ]; then
-      echo "warning: $PLAN_PATH belonged to user $owner, and now belongs to user $(id -u)." \
-        'Check that the application can write it.' >&2
-    fi
+  set_aside
+  mv "$file$NEW" "$file" 2>reply || fail_to_move "Cannot create $PLAN_PATH"
+  sync "$directory" || true
+  stage restored
+  if [ -n "$moved" ]; then
+  echo "warning: $moved Restart the application, which may still have them open, and delete them later." >&2
+  else
+  echo "warning: $PLAN_PATH did not exist and was created." \
+  'Check that the application uses this path, and restart it.' >&2
+  fi
+  if [ -n "$owner" ] && [ "$owner" != "$(stat -c %u "$file")" ]; then
+  echo "warning: $PLAN_PATH belonged to user $owner, and now belongs to user $(id -u)." \
+  'Check that the application can write it.' >&2
+  fi
   }
 sqlite/restore.sh: |
   . "${0%/*}/../shared/restore-frame.sh"
@@ -9641,29 +9641,29 @@ sqlite/restore.sh: |
   resolve_destination() { find_file; }
 
   check_destination() {
-    local obstacle
-    ln -sf "$DUMP" copy
-    size=$(stat -Lc %s copy)
-    [ "$size" -gt 0 ] || fail 'The Backup is empty. Use another one.'
-    check_copy 'The Backup' quick_check
-    obstacle=$(find_obstacle)
-    [ -z "$obstacle" ] || fail "$obstacle"
-    if [ -n "${IS_APPLICATION_RUNNING:-}" ] && has_hidden_log; then
-      fail "$PLAN_PATH $HIDDEN_LOG Scale the application to 0, and restore again."
-    fi
-    remove_new_file
+  local obstacle
+  ln -sf "$DUMP" copy
+  size=$(stat -Lc %s copy)
+  [ "$size" -gt 0 ] || fail 'The Backup is empty. Use another one.'
+  check_copy 'The Backup' quick_check
+  obstacle=$(find_obstacle)
+  [ -z "$obstacle" ] || fail "$obstacle"
+  if [ -n "${IS_APPLICATION_RUNNING:-}" ] && has_hidden_log; then
+  fail "$PLAN_PATH $HIDDEN_LOG Scale the application to 0, and restore again."
+  fi
+  remove_new_file
   }
 
   load_backup() {
-    if can_open "$size"; then
-      prepare_overwrite "$size"
-      if overwrite; then return 0; fi
-    fi
+  if can_open "$size"; then
+  prepare_overwrite "$size"
+  if overwrite; then return 0; fi
+  fi
 
-    read_permissions
-    write_new_file "$size"
+  read_permissions
+  write_new_file "$size"
 
-    uninterrupted replace_file
+  uninterrupted replace_file
   }
 
   run_steps
@@ -9677,58 +9677,58 @@ sqlite/test.sh: |
   if [ -s skipped ]; then echo "note: $(describe_skipped)" >&2; fi
 
   if [ -n "${CHECK:-}" ]; then
-    print_check >check.sql
-    sqlite3 -safe -bail "$DUMP" <check.sql >answers 2>reply || fail "The check failed: $(cause)."
-    judge_check answers TABLE
+  print_check >check.sql
+  sqlite3 -safe -bail "$DUMP" <check.sql >answers 2>reply || fail "The check failed: $(cause)."
+  judge_check answers TABLE
   fi
 storage/artifact-read.sh: |
   . "${0%/*}/../storage/passwords.sh"
 
   fetch_dump() {
-    local expected size whole
-    expected=${CHECKSUM:-$(record_field checksum)}
-    if [ -z "$expected" ]; then
-      exists .sha256 || fail "The Backup has no checksum, and $uri.sha256 does not exist. Use another Backup."
-      run_rclone read cat "$object.sha256" >sha256
-      expected=sha256:$(cat sha256)
-    fi
-    run_rclone read copyto "$object" stored/dump
-    if [ "$(file_checksum stored/dump)" = "$expected" ]; then return 0; fi
-    size=$(stat -c %s stored/dump)
-    whole=${SIZE:-$(record_size)}
-    if [ "$size" -lt "${whole:-0}" ]; then
-      fail "The artifact $uri is truncated: it has $size of $whole bytes and does not match its checksum." \
-        'Use another Backup.'
-    fi
-    fail "The artifact $uri does not match its checksum: it was damaged or overwritten. Use another Backup."
+  local expected size whole
+  expected=${CHECKSUM:-$(record_field checksum)}
+  if [ -z "$expected" ]; then
+  exists .sha256 || fail "The Backup has no checksum, and $uri.sha256 does not exist. Use another Backup."
+  run_rclone read cat "$object.sha256" >sha256
+  expected=sha256:$(cat sha256)
+  fi
+  run_rclone read copyto "$object" stored/dump
+  if [ "$(file_checksum stored/dump)" = "$expected" ]; then return 0; fi
+  size=$(stat -c %s stored/dump)
+  whole=${SIZE:-$(record_size)}
+  if [ "$size" -lt "${whole:-0}" ]; then
+  fail "The artifact $uri is truncated: it has $size of $whole bytes and does not match its checksum." \
+  'Use another Backup.'
+  fi
+  fail "The artifact $uri does not match its checksum: it was damaged or overwritten. Use another Backup."
   }
 
   fetch_roles() {
-    local expected
-    expected=$(record_field rolesChecksum)
-    if ! exists .roles; then
-      [ -z "$expected" ] || fail "$uri.roles does not exist, but the Backup was stored with it. Use another Backup."
-      return 0
-    fi
-    run_rclone read copyto "$object.roles" stored/roles
-    if [ -n "$expected" ] && [ "$(file_checksum stored/roles)" != "$expected" ]; then
-      fail "$uri.roles does not match its checksum. Use another Backup."
-    fi
+  local expected
+  expected=$(record_field rolesChecksum)
+  if ! exists .roles; then
+  [ -z "$expected" ] || fail "$uri.roles does not exist, but the Backup was stored with it. Use another Backup."
+  return 0
+  fi
+  run_rclone read copyto "$object.roles" stored/roles
+  if [ -n "$expected" ] && [ "$(file_checksum stored/roles)" != "$expected" ]; then
+  fail "$uri.roles does not match its checksum. Use another Backup."
+  fi
   }
 
   unpack() {
-    local file
-    if ! is_encrypted stored/dump; then
-      mv stored/* .
-      return 0
-    fi
-    env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
-      fail "$uri is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
-    find_passphrase dump || fail "$(undecryptable "$uri")"
-    for file in stored/*; do
-      run_rclone decrypt moveto ":crypt:${file#*/}" "${file#*/}"
-    done
-    split_passwords
+  local file
+  if ! is_encrypted stored/dump; then
+  mv stored/* .
+  return 0
+  fi
+  env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
+  fail "$uri is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
+  find_passphrase dump || fail "$(undecryptable "$uri")"
+  for file in stored/*; do
+  run_rclone decrypt moveto ":crypt:${file#*/}" "${file#*/}"
+  done
+  split_passwords
   }
 storage/artifact-write.sh: |
   . "${0%/*}/../shared/drain.sh"
@@ -9737,195 +9737,195 @@ storage/artifact-write.sh: |
   ENDING_ADVICE='To store unencrypted Backups, set the BackupClass parameter encryption to none.'
 
   print_facts() {
-    local bytes=''
-    if [ -f data-bytes ]; then bytes=$(tr -dc 0-9 <data-bytes); fi
-    if [ -n "$bytes" ]; then printf ',"dataBytes":%s' "$bytes"; fi
-    if [ -s contents ]; then
-      printf ',"contents":'
-      LC_ALL=C awk -f "${0%/*}/../shared/contents.awk" contents
-    fi
+  local bytes=''
+  if [ -f data-bytes ]; then bytes=$(tr -dc 0-9 <data-bytes); fi
+  if [ -n "$bytes" ]; then printf ',"dataBytes":%s' "$bytes"; fi
+  if [ -s contents ]; then
+  printf ',"contents":'
+  LC_ALL=C awk -f "${0%/*}/../shared/contents.awk" contents
+  fi
   }
 
   print_recorded_facts() {
-    local text
-    text=$(cat record) || exit
-    text=${text#*"$RECORD"}
-    printf %s "${text%,\"takenAt\":*}"
+  local text
+  text=$(cat record) || exit
+  text=${text#*"$RECORD"}
+  printf %s "${text%,\"takenAt\":*}"
   }
 
   previous_record() {
-    local run='-[0-9]+(-manual|-undo)?\.[0-9a-f]{8}' plan known="${PREVIOUS_URI:-}"
-    plan=$(echo "$name" | sed -E "s/$run\\.[a-z]+\$//")
-    {
-      grep -E "/$plan$run\\.${name##*.}\\.json\$" listing || true
-      grep -F "/${known##*/}.json" listing || true
-    } | sort -n | sed -n '$s|.*/||p'
+  local run='-[0-9]+(-manual|-undo)?\.[0-9a-f]{8}' plan known="${PREVIOUS_URI:-}"
+  plan=$(echo "$name" | sed -E "s/$run\\.[a-z]+\$//")
+  {
+  grep -E "/$plan$run\\.${name##*.}\\.json\$" listing || true
+  grep -F "/${known##*/}.json" listing || true
+  } | sort -n | sed -n '$s|.*/||p'
   }
 
   check_previous_passphrase() (
-    local previous secret
-    previous=$(previous_record)
-    [ -n "$previous" ] || return 0
-    rclone cat "$directory$previous" >record || return 0
-    grep -q '"encrypted":true' record || return 0
-    secret=$(record_field passphraseSecret)
-    [ "${secret:-$KEY_SECRET}" = "$KEY_SECRET" ] || return 0
-    first_block "$directory${previous%.json}" >stored/head || return 0
-    if is_encrypted stored/head && ! find_passphrase head; then
-      printf '\nwarning: %s' "$(undecryptable "${uri%/*}/${previous%.json}")"
-    fi
+  local previous secret
+  previous=$(previous_record)
+  [ -n "$previous" ] || return 0
+  rclone cat "$directory$previous" >record || return 0
+  grep -q '"encrypted":true' record || return 0
+  secret=$(record_field passphraseSecret)
+  [ "${secret:-$KEY_SECRET}" = "$KEY_SECRET" ] || return 0
+  first_block "$directory${previous%.json}" >stored/head || return 0
+  if is_encrypted stored/head && ! find_passphrase head; then
+  printf '\nwarning: %s' "$(undecryptable "${uri%/*}/${previous%.json}")"
+  fi
   )
 
   is_encryption_ended() { printf %s "${PARAMETERS:-}" | grep -q '[{,]"encryption":"none"'; }
 
   is_encryption_requested() {
-    env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' ||
-      printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'
+  env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' ||
+  printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'
   }
 
   require_unencrypted_predecessor() {
-    local previous secret fix
-    previous=$(previous_record)
-    [ -n "$previous" ] || return 0
-    if ! rclone cat "$directory$previous" >record 2>rclone.log; then
-      if is_archived; then return 0; fi
-      fail_to 'read the record that precedes'
-    fi
-    grep -q '"encrypted":true' record || return 0
-    secret=$(record_field passphraseSecret)
-    fix="Secret $KEY_SECRET is missing or empty. To keep encrypting, create it again with the key PASSPHRASE."
-    if [ "${secret:-$KEY_SECRET}" != "$KEY_SECRET" ]; then
-      fix="its BackupClass no longer names a Secret. To keep encrypting, set the parameter encryptionSecret to $secret."
-    fi
-    fail "Nothing was stored, because the Plan's previous Backup is encrypted and $fix $ENDING_ADVICE"
+  local previous secret fix
+  previous=$(previous_record)
+  [ -n "$previous" ] || return 0
+  if ! rclone cat "$directory$previous" >record 2>rclone.log; then
+  if is_archived; then return 0; fi
+  fail_to 'read the record that precedes'
+  fi
+  grep -q '"encrypted":true' record || return 0
+  secret=$(record_field passphraseSecret)
+  fix="Secret $KEY_SECRET is missing or empty. To keep encrypting, create it again with the key PASSPHRASE."
+  if [ "${secret:-$KEY_SECRET}" != "$KEY_SECRET" ]; then
+  fix="its BackupClass no longer names a Secret. To keep encrypting, set the parameter encryptionSecret to $secret."
+  fi
+  fail "Nothing was stored, because the Plan's previous Backup is encrypted and $fix $ENDING_ADVICE"
   }
 
   pack() { # true|false, whether to encrypt them
-    local encrypt="$1" file
-    if $encrypt && ! use_passphrase ENCRYPTION_PASSPHRASE; then
-      fail "Encryption is requested, but Secret $KEY_SECRET is missing or has no key PASSPHRASE with one line." \
-        "Create it in this namespace. $ENDING_ADVICE"
-    fi
-    join_passwords "$encrypt"
-    for file in dump roles; do
-      [ -f $file ] || continue
-      if $encrypt; then
-        encrypt_file $file
-      else
-        mv $file stored/
-      fi
-    done
+  local encrypt="$1" file
+  if $encrypt && ! use_passphrase ENCRYPTION_PASSPHRASE; then
+  fail "Encryption is requested, but Secret $KEY_SECRET is missing or has no key PASSPHRASE with one line." \
+  "Create it in this namespace. $ENDING_ADVICE"
+  fi
+  join_passwords "$encrypt"
+  for file in dump roles; do
+  [ -f $file ] || continue
+  if $encrypt; then
+  encrypt_file $file
+  else
+  mv $file stored/
+  fi
+  done
   }
 
   encrypt_file() { # FILE
-    local file="$1"
-    { drain "$file" 2>drain.log && rm drain.log; } | run_rclone encrypt rcat ":crypt:$file" || exit
-    [ ! -e drain.log ] || fail "Cannot encrypt $uri: $(tail -n 1 drain.log). Free space on the volume or the node."
+  local file="$1"
+  { drain "$file" 2>drain.log && rm drain.log; } | run_rclone encrypt rcat ":crypt:$file" || exit
+  [ ! -e drain.log ] || fail "Cannot encrypt $uri: $(tail -n 1 drain.log). Free space on the volume or the node."
   }
 
   print_record() { # SIZE CHECKSUM FACTS TAKEN_AT ENCRYPTED
-    local size="$1" sum="$2" facts="$3" taken="$4" encrypted="$5" roles_sum='' secret=''
-    if [ -f stored/roles ]; then roles_sum=$(file_checksum stored/roles); fi
-    if $encrypted; then secret=$KEY_SECRET; fi
-    printf '{"formatVersion":1,"backup":%s,"takenAt":"%s",' "$RECORD$facts" "$taken"
-    printf '"sizeBytes":%d,"checksum":"%s","encrypted":%s,' "$size" "$sum" "$encrypted"
-    printf '"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' "$roles_sum" "$secret" "$BACKUP_JOB_UID"
+  local size="$1" sum="$2" facts="$3" taken="$4" encrypted="$5" roles_sum='' secret=''
+  if [ -f stored/roles ]; then roles_sum=$(file_checksum stored/roles); fi
+  if $encrypted; then secret=$KEY_SECRET; fi
+  printf '{"formatVersion":1,"backup":%s,"takenAt":"%s",' "$RECORD$facts" "$taken"
+  printf '"sizeBytes":%d,"checksum":"%s","encrypted":%s,' "$size" "$sum" "$encrypted"
+  printf '"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' "$roles_sum" "$secret" "$BACKUP_JOB_UID"
   }
 
   put() { # FILE SUFFIX
-    local file="$1" suffix="$2"
-    rclone copyto --no-check-dest "$file" "$object$suffix" 2>rclone.log &
-    wait $! || fail_to write
-    if on_volume; then sync "$object$suffix" "$directory"; fi
+  local file="$1" suffix="$2"
+  rclone copyto --no-check-dest "$file" "$object$suffix" 2>rclone.log &
+  wait $! || fail_to write
+  if on_volume; then sync "$object$suffix" "$directory"; fi
   }
 
   fail_read_back() { # SUFFIX
-    local cause=''
-    cat rclone.log >&2
-    if is_archived; then
-      fail "$uri$1 cannot be read back, because it was written to an archive tier. Remove that storage class or" \
-        "access tier from Secret backup-$store. Use a lifecycle rule to archive older files."
-    fi
-    if grep -q 'Failed to ' rclone.log; then cause=" ($(rclone_error))"; fi
-    fail "$uri$1 cannot be read back as it was written$cause. Check the storage and the permission to read it."
+  local cause=''
+  cat rclone.log >&2
+  if is_archived; then
+  fail "$uri$1 cannot be read back, because it was written to an archive tier. Remove that storage class or" \
+  "access tier from Secret backup-$store. Use a lifecycle rule to archive older files."
+  fi
+  if grep -q 'Failed to ' rclone.log; then cause=" ($(rclone_error))"; fi
+  fail "$uri$1 cannot be read back as it was written$cause. Check the storage and the permission to read it."
   }
 
   read_back_dump() { # CHECKSUM
-    [ "$(rclone cat "$object" 2>rclone.log | checksum)" = "$1" ] || fail_read_back ""
+  [ "$(rclone cat "$object" 2>rclone.log | checksum)" = "$1" ] || fail_read_back ""
   }
 
   put_and_compare() { # FILE SUFFIX
-    local file="$1" suffix="$2"
-    put "$file" "$suffix"
-    rclone cat "$object$suffix" 2>rclone.log | cmp -s - "$file" || fail_read_back "$suffix"
+  local file="$1" suffix="$2"
+  put "$file" "$suffix"
+  rclone cat "$object$suffix" 2>rclone.log | cmp -s - "$file" || fail_read_back "$suffix"
   }
 
   discard_unfinished() {
-    rclone lsf --files-only "$directory" >listing || return 0
-    if grep -qxF -- "$name.json" listing; then return 0; fi
-    rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
+  rclone lsf --files-only "$directory" >listing || return 0
+  if grep -qxF -- "$name.json" listing; then return 0; fi
+  rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
   }
 
   discard_partial_files() {
-    if grep -F -- "/$name." listing | grep -q '\.partial$'; then discard_unfinished; fi
+  if grep -F -- "/$name." listing | grep -q '\.partial$'; then discard_unfinished; fi
   }
 
   stop_upload() {
-    trap - EXIT
-    kill $! || true
-    exit 143
+  trap - EXIT
+  kill $! || true
+  exit 143
   }
 
   report_upload() { # SIZE CHECKSUM FACTS WARNING
-    printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$@" >"$log"
+  printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$@" >"$log"
   }
 storage/artifact.sh: |
   
   DIRECTORY_NOT_FOUND=3
 
   locate() { # URI [ADVICE]
-    local advice="${2:-Correct the Backup or its BackupClass.}"
-    uri=$1
-    store=${uri%%://*}
-    backend=${store%%-*}
-    object=
-    case $uri in
-      */../*) fail "The URI $uri contains '..'. Correct the Backup or its BackupClass." ;;
-      pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${uri#pvc://*/}} ;;
-      pvc://* | pvc-*) ;;
-      ?*://?*/?*) if is_remote_backend "$backend"; then object=:$backend:${uri#*://}; fi ;;
-    esac
-    [ -n "$object" ] || fail "This strategy cannot use the URI '$uri'. $advice"
-    if ! on_volume; then use_store "$store" "$uri"; fi
-    case $object in
-      *//*)
-        if ! rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}"; then
-          object=$(printf %s "$object" | tr -s /)
-        fi
-        ;;
-    esac
-    directory=${object%/*}/
-    name=${object##*/}
+  local advice="${2:-Correct the Backup or its BackupClass.}"
+  uri=$1
+  store=${uri%%://*}
+  backend=${store%%-*}
+  object=
+  case $uri in
+  */../*) fail "The URI $uri contains '..'. Correct the Backup or its BackupClass." ;;
+  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${uri#pvc://*/}} ;;
+  pvc://* | pvc-*) ;;
+  ?*://?*/?*) if is_remote_backend "$backend"; then object=:$backend:${uri#*://}; fi ;;
+  esac
+  [ -n "$object" ] || fail "This strategy cannot use the URI '$uri'. $advice"
+  if ! on_volume; then use_store "$store" "$uri"; fi
+  case $object in
+  *//*)
+  if ! rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}"; then
+  object=$(printf %s "$object" | tr -s /)
+  fi
+  ;;
+  esac
+  directory=${object%/*}/
+  name=${object##*/}
   }
 
   on_volume() { [ "$backend" = pvc ]; }
 
   list_directory() {
-    local status=0 path="${directory%/}"
-    : >listing
-    if on_volume && [ ! -e "$directory" ]; then return 0; fi
-    rclone lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" \
-      >listing 2>rclone.log || status=$?
-    if [ $status = 0 ]; then return 0; fi
-    [ $status = $DIRECTORY_NOT_FOUND ] || fail_to list
-    case $path in
-      */*) run_rclone list lsf --dirs-only "${path%/*}/" >/dev/null ;;
-      *) fail_to list ;;
-    esac
+  local status=0 path="${directory%/}"
+  : >listing
+  if on_volume && [ ! -e "$directory" ]; then return 0; fi
+  rclone lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" \
+  >listing 2>rclone.log || status=$?
+  if [ $status = 0 ]; then return 0; fi
+  [ $status = $DIRECTORY_NOT_FOUND ] || fail_to list
+  case $path in
+  */*) run_rclone list lsf --dirs-only "${path%/*}/" >/dev/null ;;
+  *) fail_to list ;;
+  esac
   }
 
   listed_column() { # COLUMN SUFFIX
-    FILE=$name$2 awk -F / -v column="$1" '$3 == ENVIRON["FILE"] { print $column }' listing
+  FILE=$name$2 awk -F / -v column="$1" '$3 == ENVIRON["FILE"] { print $column }' listing
   }
 
   listed_time() { listed_column 1 "$1"; } # SUFFIX
@@ -9935,8 +9935,8 @@ storage/artifact.sh: |
   exists() { [ -n "$(listed_size "$1")" ]; } # SUFFIX
 
   fetch_record() {
-    : >record
-    if exists .json; then run_rclone read cat "$object.json" >record; fi
+  : >record
+  if exists .json; then run_rclone read cat "$object.json" >record; fi
   }
 
   record_field() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; } # NAME
@@ -9945,44 +9945,44 @@ storage/artifact.sh: |
 storage/backend.sh: |
   
   find_configured_backends() {
-    configured_backends=" $(env | sed -n 's/^RCLONE_\([A-Z0-9]*\)_.*/\1/p' | tr 'A-Z\n' 'a-z ')"
+  configured_backends=" $(env | sed -n 's/^RCLONE_\([A-Z0-9]*\)_.*/\1/p' | tr 'A-Z\n' 'a-z ')"
   }
 
   is_remote_backend() { # TYPE
-    case $1 in
-      '' | *[!a-z0-9]*) return 1 ;;
-      local | memory | alias | archive | cache | chunker | combine | compress | crypt | hasher | union) return 1 ;;
-    esac
+  case $1 in
+  '' | *[!a-z0-9]*) return 1 ;;
+  local | memory | alias | archive | cache | chunker | combine | compress | crypt | hasher | union) return 1 ;;
+  esac
   }
 
   has_settings() { # TYPE
-    case $configured_backends in
-      *" $1 "*) return 0 ;;
-      *) return 1 ;;
-    esac
+  case $configured_backends in
+  *" $1 "*) return 0 ;;
+  *) return 1 ;;
+  esac
   }
 
   write_setting_files() {
-    local setting
-    for setting in $(env | sed -n 's/^\(RCLONE_[A-Z0-9_]*_FILE\)_CONTENT=.*/\1/p'); do
-      if [ ! -d settings ]; then mkdir -m 700 settings; fi
-      eval "printf '%s\n' \"\${${setting}_CONTENT:-}\"" >"settings/$setting"
-      export "$setting=$PWD/settings/$setting"
-      unset "${setting}_CONTENT"
-    done
+  local setting
+  for setting in $(env | sed -n 's/^\(RCLONE_[A-Z0-9_]*_FILE\)_CONTENT=.*/\1/p'); do
+  if [ ! -d settings ]; then mkdir -m 700 settings; fi
+  eval "printf '%s\n' \"\${${setting}_CONTENT:-}\"" >"settings/$setting"
+  export "$setting=$PWD/settings/$setting"
+  unset "${setting}_CONTENT"
+  done
   }
 
   use_store() { # STORE URI
-    local type="${1%%-*}" secret="Secret backup-$1" address="$2" prefix
-    if ! has_settings "$type"; then
-      prefix=RCLONE_$(printf %s "$type" | tr '[:lower:]' '[:upper:]')_
-      fail "Cannot reach $address: the pod has no variable $prefix*. Put rclone's settings into $secret."
-    fi
-    write_setting_files
-    if [ "$type" = sftp ] && ! grep -qs '^[^#]' "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-/dev/null}"; then
-      fail "The host key of $address cannot be verified. Put the output of ssh-keyscan into the key" \
-        "RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of $secret."
-    fi
+  local type="${1%%-*}" secret="Secret backup-$1" address="$2" prefix
+  if ! has_settings "$type"; then
+  prefix=RCLONE_$(printf %s "$type" | tr '[:lower:]' '[:upper:]')_
+  fail "Cannot reach $address: the pod has no variable $prefix*. Put rclone's settings into $secret."
+  fi
+  write_setting_files
+  if [ "$type" = sftp ] && ! grep -qs '^[^#]' "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-/dev/null}"; then
+  fail "The host key of $address cannot be verified. Put the output of ssh-keyscan into the key" \
+  "RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of $secret."
+  fi
   }
 storage/check.sh: |
   #!/bin/sh
@@ -9992,8 +9992,8 @@ storage/check.sh: |
   . "${0%/*}/../storage/survey.sh"
 
   report_artifact() { # STATE URI
-    echo "$1 $2"
-    if [ ${#states} = 1 ]; then survey=$(print_other_writer "${WRITER:-}" "$2"); fi
+  echo "$1 $2"
+  if [ ${#states} = 1 ]; then survey=$(print_other_writer "${WRITER:-}" "$2"); fi
   }
 
   survey=
@@ -10010,94 +10010,94 @@ storage/common.sh: |
   failure_length=550
 
   set_up_storage() {
-    find_configured_backends
-    export RCLONE_CONFIG=/dev/null
-    export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
-    export RCLONE_S3_NO_CHECK_BUCKET=true RCLONE_AZUREBLOB_NO_CHECK_CONTAINER=true RCLONE_SFTP_SHELL_TYPE=none
-    export RCLONE_GCS_NO_CHECK_BUCKET=true
-    if [ -z "${RCLONE_GCS_OBJECT_ACL:-}" ]; then
-      export RCLONE_GCS_BUCKET_POLICY_ONLY="${RCLONE_GCS_BUCKET_POLICY_ONLY:-true}"
-    fi
+  find_configured_backends
+  export RCLONE_CONFIG=/dev/null
+  export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
+  export RCLONE_S3_NO_CHECK_BUCKET=true RCLONE_AZUREBLOB_NO_CHECK_CONTAINER=true RCLONE_SFTP_SHELL_TYPE=none
+  export RCLONE_GCS_NO_CHECK_BUCKET=true
+  if [ -z "${RCLONE_GCS_OBJECT_ACL:-}" ]; then
+  export RCLONE_GCS_BUCKET_POLICY_ONLY="${RCLONE_GCS_BUCKET_POLICY_ONLY:-true}"
+  fi
   }
 
   set_outcome() { failure_ending=${1:+ $1}; } # SENTENCE
 
   rclone_error() {
-    local code sentence
-    if grep -q '^ERROR CODE: ' rclone.log; then
-      code=$(sed -n 's/^ERROR CODE: //p' rclone.log | tail -n 1)
-      sentence=$(sed -n 's/.*<Message>\([^<]*\).*/\1/p' rclone.log | tail -n 1 | tr -d '\r')
-      printf %.250s "$code${sentence:+: $sentence}"
-      return
-    fi
-    if tail -n 1 rclone.log | grep -q 'api error '; then
-      tail -n 1 rclone.log | sed 's/.*api error //' | head -c 250
-      return
-    fi
-    tail -n 1 rclone.log |
-      sed 's/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' |
-      sed 's/.*Failed to create file system for "[^"]*": //; s/^NewFs: //' |
-      tail -c 250
+  local code sentence
+  if grep -q '^ERROR CODE: ' rclone.log; then
+  code=$(sed -n 's/^ERROR CODE: //p' rclone.log | tail -n 1)
+  sentence=$(sed -n 's/.*<Message>\([^<]*\).*/\1/p' rclone.log | tail -n 1 | tr -d '\r')
+  printf %.250s "$code${sentence:+: $sentence}"
+  return
+  fi
+  if tail -n 1 rclone.log | grep -q 'api error '; then
+  tail -n 1 rclone.log | sed 's/.*api error //' | head -c 250
+  return
+  fi
+  tail -n 1 rclone.log |
+  sed 's/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' |
+  sed 's/.*Failed to create file system for "[^"]*": //; s/^NewFs: //' |
+  tail -c 250
   }
 
   is_archived() { grep -qE 'Object in GLACIER|InvalidObjectState|blob in archive tier|BlobArchived' rclone.log; }
 
   fail_to() { # ACTION
-    local action="$1 $uri" secret="Secret backup-$store" cause
-    cat rclone.log >&2
-    cause=$(rclone_error)
-    cause=${cause%.}
-    if is_archived; then
-      fail "Cannot $action: it is in an archive tier. Restore its files from that tier, and try again."
-    fi
-    case $cause in
-      *"no space left"*) fail "Cannot $action: the disk is full. Free space on the volume or the node." ;;
-    esac
-    if on_volume; then fail "Cannot $action: $cause. Check that user $(id -u) can use the volume."; fi
-    case $cause in
-      *NoSuchBucket* | *ContainerNotFound* | *"directory not found"*)
-        if [ "$backend" = s3 ]; then
-          fail "The bucket of $uri does not exist. Check its name, and the endpoint in $secret."
-        fi
-        fail "Cannot $action: its container or directory does not exist. Create it, or check the server in $secret."
-        ;;
-      AuthorizationHeaderMalformed*) fail "Cannot $action: $cause. Check RCLONE_S3_REGION in $secret." ;;
-      *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden* | Authoriz* | Authentic*)
-        fail "Access to $action was denied ($cause). Check the credentials in $secret and their permissions."
-        ;;
-      *"unable to authenticate"* | *"permission denied"*)
-        fail "Access to $action was denied (${cause##*: }). Check the credentials in $secret and their permissions."
-        ;;
-      *knownhosts:*)
-        fail "The host key of $uri is not trusted (${cause##*: }). Compare all keys of the server with those in $secret."
-        ;;
-      *"is it obscured"*) fail "A password in $secret is not obscured. Store the output of rclone obscure instead." ;;
-      *"didn't find backend"*) fail "rclone has no back end $backend. Correct the bucket of the BackupClass." ;;
-      *SSH_FX_FAILURE*) fail "Cannot $action: $cause. Check the free space on the server." ;;
-      *) fail "Cannot $action: $cause. Check the settings in $secret." ;;
-    esac
+  local action="$1 $uri" secret="Secret backup-$store" cause
+  cat rclone.log >&2
+  cause=$(rclone_error)
+  cause=${cause%.}
+  if is_archived; then
+  fail "Cannot $action: it is in an archive tier. Restore its files from that tier, and try again."
+  fi
+  case $cause in
+  *"no space left"*) fail "Cannot $action: the disk is full. Free space on the volume or the node." ;;
+  esac
+  if on_volume; then fail "Cannot $action: $cause. Check that user $(id -u) can use the volume."; fi
+  case $cause in
+  *NoSuchBucket* | *ContainerNotFound* | *"directory not found"*)
+  if [ "$backend" = s3 ]; then
+  fail "The bucket of $uri does not exist. Check its name, and the endpoint in $secret."
+  fi
+  fail "Cannot $action: its container or directory does not exist. Create it, or check the server in $secret."
+  ;;
+  AuthorizationHeaderMalformed*) fail "Cannot $action: $cause. Check RCLONE_S3_REGION in $secret." ;;
+  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden* | Authoriz* | Authentic*)
+  fail "Access to $action was denied ($cause). Check the credentials in $secret and their permissions."
+  ;;
+  *"unable to authenticate"* | *"permission denied"*)
+  fail "Access to $action was denied (${cause##*: }). Check the credentials in $secret and their permissions."
+  ;;
+  *knownhosts:*)
+  fail "The host key of $uri is not trusted (${cause##*: }). Compare all keys of the server with those in $secret."
+  ;;
+  *"is it obscured"*) fail "A password in $secret is not obscured. Store the output of rclone obscure instead." ;;
+  *"didn't find backend"*) fail "rclone has no back end $backend. Correct the bucket of the BackupClass." ;;
+  *SSH_FX_FAILURE*) fail "Cannot $action: $cause. Check the free space on the server." ;;
+  *) fail "Cannot $action: $cause. Check the settings in $secret." ;;
+  esac
   }
 
   run_rclone() { # ACTION RCLONE_ARGUMENT...
-    local action="$1"
-    shift
-    rclone "$@" 2>rclone.log || fail_to "$action"
+  local action="$1"
+  shift
+  rclone "$@" 2>rclone.log || fail_to "$action"
   }
 
   as_checksum() { sed 's/^/sha256:/; s/ .*//' | grep .; }
 
   checksum() {
-    env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | as_checksum
+  env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | as_checksum
   }
 
   file_checksum() { # FILE
-    local file="$1" size
-    size=$(stat -c %s "$file") || return
-    if [ "$size" -lt 4000000 ]; then
-      sha256sum <"$file" | as_checksum
-    else
-      checksum <"$file"
-    fi
+  local file="$1" size
+  size=$(stat -c %s "$file") || return
+  if [ "$size" -lt 4000000 ]; then
+  sha256sum <"$file" | as_checksum
+  else
+  checksum <"$file"
+  fi
   }
 storage/delete.sh: |
   #!/bin/sh
@@ -10107,78 +10107,78 @@ storage/delete.sh: |
   KEEP_FILES="To remove only the record, delete the Backup with kubectl."
 
   require_own_name() {
-    case $uri in
-      "$STEM.$EXTENSION" | "$STEM".[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]."$EXTENSION") ;;
-      *) fail "$uri belongs to another Backup: the artifact of this one would be named after $STEM. $KEEP_FILES" ;;
-    esac
+  case $uri in
+  "$STEM.$EXTENSION" | "$STEM".[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]."$EXTENSION") ;;
+  *) fail "$uri belongs to another Backup: the artifact of this one would be named after $STEM. $KEEP_FILES" ;;
+  esac
   }
 
   require_own_content() {
-    if [ "$uri" = "$STEM.$EXTENSION" ] && [ -n "${CHECKSUM:-}" ] && exists "" && exists .sha256; then
-      run_rclone read cat "$object.sha256" >sha256
-      [ "sha256:$(cat sha256)" = "$CHECKSUM" ] ||
-        fail "$uri belongs to another Backup, which has overwritten it. $KEEP_FILES"
-    fi
+  if [ "$uri" = "$STEM.$EXTENSION" ] && [ -n "${CHECKSUM:-}" ] && exists "" && exists .sha256; then
+  run_rclone read cat "$object.sha256" >sha256
+  [ "sha256:$(cat sha256)" = "$CHECKSUM" ] ||
+  fail "$uri belongs to another Backup, which has overwritten it. $KEEP_FILES"
+  fi
   }
 
   require_intact() { # STATE URI
-    local letter="$1" replacement="$2"
-    case $letter in
-      M) fail "The artifact $replacement does not exist, so it cannot replace this Backup." ;;
-      C) fail "The artifact $replacement does not match its record, so it cannot replace this Backup." ;;
-      U) fail "$(undecryptable "$replacement")" ;;
-    esac
+  local letter="$1" replacement="$2"
+  case $letter in
+  M) fail "The artifact $replacement does not exist, so it cannot replace this Backup." ;;
+  C) fail "The artifact $replacement does not match its record, so it cannot replace this Backup." ;;
+  U) fail "$(undecryptable "$replacement")" ;;
+  esac
   }
 
   keys_with_prefix() { env | sed -n "s/^$1\\([A-Za-z_][A-Za-z0-9_]*\\)=.*/\\1/p"; } # PREFIX
 
   switch_to_replacement_secret() {
-    local key
-    for key in $(keys_with_prefix OWN_); do
-      if eval "[ \"\${$key-}\" = \"\${OWN_$key-}\" ]"; then unset "$key"; fi
-    done
-    for key in $(keys_with_prefix REPLACEMENT_); do
-      eval "export $key=\"\${$key-\${REPLACEMENT_$key-}}\""
-    done
+  local key
+  for key in $(keys_with_prefix OWN_); do
+  if eval "[ \"\${$key-}\" = \"\${OWN_$key-}\" ]"; then unset "$key"; fi
+  done
+  for key in $(keys_with_prefix REPLACEMENT_); do
+  eval "export $key=\"\${$key-\${REPLACEMENT_$key-}}\""
+  done
   }
 
   require_own_artifact() (
-    set_up_storage
-    locate "$URI"
-    require_own_name
-    if on_volume && [ ! -d "$directory" ]; then
-      fail "The directory of $uri does not exist, so the claim may be bound to another volume. $KEEP_FILES"
-    fi
-    list_directory
-    require_own_content
-    if exists ""; then : >untouched; fi
+  set_up_storage
+  locate "$URI"
+  require_own_name
+  if on_volume && [ ! -d "$directory" ]; then
+  fail "The directory of $uri does not exist, so the claim may be bound to another volume. $KEEP_FILES"
+  fi
+  list_directory
+  require_own_content
+  if exists ""; then : >untouched; fi
   )
 
   require_replacements() (
-    if [ -e untouched ]; then set_outcome 'Nothing was deleted.'; fi
-    mkdir -p replacement
-    cd replacement
-    switch_to_replacement_secret
-    set_up_storage
-    inspect_all require_intact \
-      'It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself.'
-    [ -n "$states" ] || fail "No artifact is known to replace this Backup. Upgrade Minutehand, or take a new backup."
+  if [ -e untouched ]; then set_outcome 'Nothing was deleted.'; fi
+  mkdir -p replacement
+  cd replacement
+  switch_to_replacement_secret
+  set_up_storage
+  inspect_all require_intact \
+  'It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself.'
+  [ -n "$states" ] || fail "No artifact is known to replace this Backup. Upgrade Minutehand, or take a new backup."
   )
 
   delete_files() {
-    local suffix
-    set_up_storage
-    locate "$URI"
-    list_directory
-    for suffix in "" .roles .sha256 .json; do
-      if exists "$suffix"; then run_rclone delete deletefile "$object$suffix"; fi
-    done
-    list_directory
-    for suffix in "" .roles .sha256 .json; do
-      if exists "$suffix"; then
-        fail "$uri$suffix still exists after its deletion. Check the storage's locks and the rclone settings."
-      fi
-    done
+  local suffix
+  set_up_storage
+  locate "$URI"
+  list_directory
+  for suffix in "" .roles .sha256 .json; do
+  if exists "$suffix"; then run_rclone delete deletefile "$object$suffix"; fi
+  done
+  list_directory
+  for suffix in "" .roles .sha256 .json; do
+  if exists "$suffix"; then
+  fail "$uri$suffix still exists after its deletion. Check the storage's locks and the rclone settings."
+  fi
+  done
   }
 
   rm -f untouched
@@ -10192,15 +10192,15 @@ storage/download.sh: |
   . "${0%/*}/../storage/artifact-read.sh"
 
   download() {
-    locate "${URI:-$STEM.$EXTENSION}"
-    list_directory
-    exists "" ||
-      fail "The artifact $uri does not exist. A versioned bucket may still have it. Otherwise use another Backup."
-    fetch_record
-    fetch_dump
-    fetch_roles
-    unpack
-    rm -rf settings stored listing record sha256 rclone.log
+  locate "${URI:-$STEM.$EXTENSION}"
+  list_directory
+  exists "" ||
+  fail "The artifact $uri does not exist. A versioned bucket may still have it. Otherwise use another Backup."
+  fetch_record
+  fetch_dump
+  fetch_roles
+  unpack
+  rm -rf settings stored listing record sha256 rclone.log
   }
 
   trap 'echo "The download was stopped. The target was not changed." | tee "$log" >&2; exit 143' TERM
@@ -10215,26 +10215,26 @@ storage/encryption.sh: |
   first_block() { rclone cat --count 65584 "$1" 2>rclone.log; } # OBJECT
 
   use_passphrase() { # VARIABLE
-    local variable="$1" passphrase
-    passphrase=$(eval "printf %s \"\${$variable:-}\"" | tr -d '\r')
-    [ -n "$passphrase" ] || return
-    [ "$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
-    RCLONE_CRYPT_PASSWORD=$(printf '%s\n' "$passphrase" | rclone obscure -)
-    export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
-    unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
+  local variable="$1" passphrase
+  passphrase=$(eval "printf %s \"\${$variable:-}\"" | tr -d '\r')
+  [ -n "$passphrase" ] || return
+  [ "$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
+  RCLONE_CRYPT_PASSWORD=$(printf '%s\n' "$passphrase" | rclone obscure -)
+  export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
+  unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
   }
 
   find_passphrase() { # FILE
-    local file="$1" variable
-    for variable in $(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
-      if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$file" >/dev/null 2>&1; then return 0; fi
-    done
-    return 1
+  local file="$1" variable
+  for variable in $(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
+  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$file" >/dev/null 2>&1; then return 0; fi
+  done
+  return 1
   }
 
   undecryptable() { # URI
-    echo "The passphrase does not decrypt $1." \
-      "Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
+  echo "The passphrase does not decrypt $1." \
+  "Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
   }
 storage/inspect.sh: |
   
@@ -10244,110 +10244,110 @@ storage/inspect.sh: |
   keep_known_losses() { keeps_losses=true; }
 
   handle_failed_read() {
-    [ -n "$states" ] || fail_to read
-    was_read=false
+  [ -n "$states" ] || fail_to read
+  was_read=false
   }
 
   was_rewritten() { # SUFFIX
-    local written summed now
-    written=$(listed_time "$1")
-    summed=$(listed_time .sha256)
-    [ "${written:-0}" -gt "${summed:-0}" ] || return
-    now=$(date +%s)
-    [ $((written / 1000000000)) -gt $((now - THREE_DAYS)) ]
+  local written summed now
+  written=$(listed_time "$1")
+  summed=$(listed_time .sha256)
+  [ "${written:-0}" -gt "${summed:-0}" ] || return
+  now=$(date +%s)
+  [ $((written / 1000000000)) -gt $((now - THREE_DAYS)) ]
   }
 
   differs() { # SUFFIX CHECKSUM
-    local suffix="$1" expected="$2" actual
-    [ -n "$expected" ] || return
-    rm -f unread
-    actual=$({ rclone cat "$object$suffix" 2>rclone.log || : >unread; } | checksum)
-    if [ -e unread ]; then
-      handle_failed_read
-      return 1
-    fi
-    [ "$actual" != "$expected" ]
+  local suffix="$1" expected="$2" actual
+  [ -n "$expected" ] || return
+  rm -f unread
+  actual=$({ rclone cat "$object$suffix" 2>rclone.log || : >unread; } | checksum)
+  if [ -e unread ]; then
+  handle_failed_read
+  return 1
+  fi
+  [ "$actual" != "$expected" ]
   }
 
   lacks_passphrase() {
-    if grep -q '"encrypted":false[^}]*}$' record; then return 1; fi
-    if ! first_block "$object" >stored/head; then
-      handle_failed_read
-      return 1
-    fi
-    is_encrypted stored/head && ! find_passphrase head
+  if grep -q '"encrypted":false[^}]*}$' record; then return 1; fi
+  if ! first_block "$object" >stored/head; then
+  handle_failed_read
+  return 1
+  fi
+  is_encrypted stored/head && ! find_passphrase head
   }
 
   inspect() { # SIZE CHECKSUM DEPTH
-    local size="${1#-}" sum="${2#-}" depth="$3" roles_sum
-    state=M
-    exists "" || return 0
-    : >record
-    if exists .json; then rclone cat "$object.json" >record 2>rclone.log || handle_failed_read; fi
-    roles_sum=$(record_field rolesChecksum)
-    if [ -n "$roles_sum" ] && ! exists .roles; then return 0; fi
+  local size="${1#-}" sum="${2#-}" depth="$3" roles_sum
+  state=M
+  exists "" || return 0
+  : >record
+  if exists .json; then rclone cat "$object.json" >record 2>rclone.log || handle_failed_read; fi
+  roles_sum=$(record_field rolesChecksum)
+  if [ -n "$roles_sum" ] && ! exists .roles; then return 0; fi
 
-    state=C
-    size=${size:-$(record_size)}
-    sum=${sum:-$(record_field checksum)}
-    if [ -n "$size" ] && [ "$(listed_size "")" != "$size" ]; then return 0; fi
-    if [ "$depth" = content ] || was_rewritten "" || was_rewritten .roles; then
-      if differs "" "$sum" || differs .roles "$roles_sum"; then return 0; fi
-    fi
+  state=C
+  size=${size:-$(record_size)}
+  sum=${sum:-$(record_field checksum)}
+  if [ -n "$size" ] && [ "$(listed_size "")" != "$size" ]; then return 0; fi
+  if [ "$depth" = content ] || was_rewritten "" || was_rewritten .roles; then
+  if differs "" "$sum" || differs .roles "$roles_sum"; then return 0; fi
+  fi
 
-    mkdir -p stored
-    if ! lacks_passphrase; then
-      state=P
-    elif [ "$depth" = listing ] && differs "" "$sum"; then
-      state=C
-    else
-      state=U
-    fi
+  mkdir -p stored
+  if ! lacks_passphrase; then
+  state=P
+  elif [ "$depth" = listing ] && differs "" "$sum"; then
+  state=C
+  else
+  state=U
+  fi
   }
 
   inspect_all() { # FUNCTION [ADVICE]
-    local callback="$1" advice="${2:-}" listed='' size sum depth address
-    states=
-    printf '%s\n' "$ARTIFACTS" >artifacts
-    while read -r size sum depth address <&3; do
-      [ -n "$address" ] || continue
-      locate "$address" "$advice"
-      if [ "$directory" != "$listed" ]; then list_directory; fi
-      listed=$directory
-      was_read=true
-      inspect "$size" "$sum" "$depth"
-      if $keeps_losses && ! $was_read; then
-        case $state/$depth in
-          P/content) state=C ;;
-          P/passphrase) state=U ;;
-        esac
-      fi
-      states=$states$state
-      "$callback" "$state" "$address"
-    done 3<artifacts
+  local callback="$1" advice="${2:-}" listed='' size sum depth address
+  states=
+  printf '%s\n' "$ARTIFACTS" >artifacts
+  while read -r size sum depth address <&3; do
+  [ -n "$address" ] || continue
+  locate "$address" "$advice"
+  if [ "$directory" != "$listed" ]; then list_directory; fi
+  listed=$directory
+  was_read=true
+  inspect "$size" "$sum" "$depth"
+  if $keeps_losses && ! $was_read; then
+  case $state/$depth in
+  P/content) state=C ;;
+  P/passphrase) state=U ;;
+  esac
+  fi
+  states=$states$state
+  "$callback" "$state" "$address"
+  done 3<artifacts
   }
 storage/passwords.sh: |
   
   PASSWORD_MARK='#password '
 
   join_passwords() { # true|false, whether ./roles will be encrypted
-    if $1 && [ -s passwords ]; then sed "s/^/$PASSWORD_MARK/" passwords >>roles; fi
-    rm -f passwords
+  if $1 && [ -s passwords ]; then sed "s/^/$PASSWORD_MARK/" passwords >>roles; fi
+  rm -f passwords
   }
 
   split_passwords() {
-    grep -qs "^$PASSWORD_MARK" roles || return 0
-    if [ -n "${PASSWORDS_FOR:-}" ] && grep -qF "\"namespace\":\"$PASSWORDS_FOR\"" record; then
-      sed -n "s/^$PASSWORD_MARK//p" roles >passwords
-    fi
-    sed -i "/^$PASSWORD_MARK/d" roles
+  grep -qs "^$PASSWORD_MARK" roles || return 0
+  if [ -n "${PASSWORDS_FOR:-}" ] && grep -qF "\"namespace\":\"$PASSWORDS_FOR\"" record; then
+  sed -n "s/^$PASSWORD_MARK//p" roles >passwords
+  fi
+  sed -i "/^$PASSWORD_MARK/d" roles
   }
 storage/survey.sh: |
   
   MAX_SURVEYED_RECORDS=20
 
   plain_field() { # NAME JSON
-    printf '%s\n' "$2" | sed -n 's/.*"'"$1"'":"\([A-Za-z0-9_.:-]\{1,63\}\)".*/\1/p'
+  printf '%s\n' "$2" | sed -n 's/.*"'"$1"'":"\([A-Za-z0-9_.:-]\{1,63\}\)".*/\1/p'
   }
 
   plan_in() { plain_field 'planRef":{"name' "$1"; } # JSON
@@ -10355,70 +10355,70 @@ storage/survey.sh: |
   time_in() { plain_field takenAt "$1" | tr -dc 0-9 | cut -c 1-14; } # JSON
 
   run_pattern() { # PLAN
-    printf '^%s-([0-9]{8}|[0-9]{10}-(manual|undo))\\.' "$(printf %s "$1" | sed 's/\./\\./g')"
+  printf '^%s-([0-9]{8}|[0-9]{10}-(manual|undo))\\.' "$(printf %s "$1" | sed 's/\./\\./g')"
   }
 
   complete_artifacts() {
-    sort -n listing | OWN=$name awk -F / '
-      { files[NR] = $3; listed[$3] }
-      END {
-        for (i = 1; i <= NR; i++) {
-          file = files[i]
-          last = file (file ~ /-([0-9]+|manual)\.[a-z]+$/ ? ".sha256" : ".json")
-          if (file != ENVIRON["OWN"] && last in listed) print file
-        }
-      }'
+  sort -n listing | OWN=$name awk -F / '
+  { files[NR] = $3; listed[$3] }
+  END {
+  for (i = 1; i <= NR; i++) {
+  file = files[i]
+  last = file (file ~ /-([0-9]+|manual)\.[a-z]+$/ ? ".sha256" : ".json")
+  if (file != ENVIRON["OWN"] && last in listed) print file
+  }
+  }'
   }
 
   print_stored() { # PLAN
-    complete_artifacts | grep -E "$(run_pattern "$1")([0-9a-f]{8}\\.)?${name##*.}\$" |
-      awk 'NR == 1 { oldest = $0 } END { printf ",\"stored\":{\"count\":%d,\"oldest\":\"%s\"}", NR, oldest }'
+  complete_artifacts | grep -E "$(run_pattern "$1")([0-9a-f]{8}\\.)?${name##*.}\$" |
+  awk 'NR == 1 { oldest = $0 } END { printf ",\"stored\":{\"count\":%d,\"oldest\":\"%s\"}", NR, oldest }'
   }
 
   records_since() { # FILE
-    FILE=$1 awk -F / '
-      NR == FNR { if ($3 == ENVIRON["FILE"]) since = $1; next }
-      since && $1 >= since && $2 < 65536 && $3 ~ /\.json$/ && $3 != ENVIRON["FILE"]' listing listing |
-      sort -rn | cut -d / -f 3
+  FILE=$1 awk -F / '
+  NR == FNR { if ($3 == ENVIRON["FILE"]) since = $1; next }
+  since && $1 >= since && $2 < 65536 && $3 ~ /\.json$/ && $3 != ENVIRON["FILE"]' listing listing |
+  sort -rn | cut -d / -f 3
   }
 
   foreign_records() { # WRITER OWN_RECORD
-    local own="$1" since plan text writer taken
-    since=$(time_in "$2")
-    plan=$(plan_in "$2")
-    grep -vF "\"writer\":\"$own\"" | while read -r text; do
-      taken=$(time_in "$text")
-      [ "${taken:-0}" -ge "${since:-1}" ] || continue
-      writer=$(plain_field writer "$text")
-      [ -n "$writer" ] || [ "$(plan_in "$text")" = "$plan" ] || continue
-      echo "$taken ${writer:-none} $(plain_field takenAt "$text") $(plain_field writerName "$text")"
-    done
+  local own="$1" since plan text writer taken
+  since=$(time_in "$2")
+  plan=$(plan_in "$2")
+  grep -vF "\"writer\":\"$own\"" | while read -r text; do
+  taken=$(time_in "$text")
+  [ "${taken:-0}" -ge "${since:-1}" ] || continue
+  writer=$(plain_field writer "$text")
+  [ -n "$writer" ] || [ "$(plan_in "$text")" = "$plan" ] || continue
+  echo "$taken ${writer:-none} $(plain_field takenAt "$text") $(plain_field writerName "$text")"
+  done
   }
 
   print_other_writer() { # WRITER URI
-    local writer="$1" file="${2##*/}.json" own pattern
-    [ -n "$writer" ] || return 0
-    records_since "$file" >later
-    [ -s later ] || return 0
-    own=$(rclone cat "$directory$file" 2>/dev/null) || return 0
-    [ "$(plain_field writer "$own")" = "$writer" ] || return 0
-    pattern=$(run_pattern "$(plan_in "$own")")
-    { grep -E "$pattern" later || true; grep -vE "$pattern" later || true; } |
-      sed -n "1,${MAX_SURVEYED_RECORDS}p" >surveyed
-    rclone cat --files-from-raw surveyed --no-traverse "$directory" 2>/dev/null |
-      foreign_records "$writer" "$own" | sort -rn |
-      awk 'NR == 1 { printf ",\"otherWriter\":{\"id\":\"%s\",\"at\":\"%s\",\"name\":\"%s\"}", $2, $3, $4 }'
+  local writer="$1" file="${2##*/}.json" own pattern
+  [ -n "$writer" ] || return 0
+  records_since "$file" >later
+  [ -s later ] || return 0
+  own=$(rclone cat "$directory$file" 2>/dev/null) || return 0
+  [ "$(plain_field writer "$own")" = "$writer" ] || return 0
+  pattern=$(run_pattern "$(plan_in "$own")")
+  { grep -E "$pattern" later || true; grep -vE "$pattern" later || true; } |
+  sed -n "1,${MAX_SURVEYED_RECORDS}p" >surveyed
+  rclone cat --files-from-raw surveyed --no-traverse "$directory" 2>/dev/null |
+  foreign_records "$writer" "$own" | sort -rn |
+  awk 'NR == 1 { printf ",\"otherWriter\":{\"id\":\"%s\",\"at\":\"%s\",\"name\":\"%s\"}", $2, $3, $4 }'
   }
 
   print_survey() { # RECORD PREVIOUS_URI
-    local writer plan
-    writer=$(plain_field writer "$1")
-    plan=$(plan_in "$1")
-    [ -n "$writer" ] || return 0
-    printf ',"writer":{"id":"%s","name":"%s"}' "$writer" "$(plain_field writerName "$1")"
-    [ -n "$plan" ] || return 0
-    print_stored "$plan"
-    print_other_writer "$writer" "$2"
+  local writer plan
+  writer=$(plain_field writer "$1")
+  plan=$(plan_in "$1")
+  [ -n "$writer" ] || return 0
+  printf ',"writer":{"id":"%s","name":"%s"}' "$writer" "$(plain_field writerName "$1")"
+  [ -n "$plan" ] || return 0
+  print_stored "$plan"
+  print_other_writer "$writer" "$2"
   }
 storage/upload.sh: |
   #!/bin/sh
@@ -10440,19 +10440,19 @@ storage/upload.sh: |
   survey=$(print_survey "$RECORD" "${PREVIOUS_URI:-}")
 
   if exists .json; then
-    fetch_record
-    [ "$(record_field backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$uri belongs to another Backup. Start a new backup."
-    sum=$(record_field checksum)
-    size=$(record_size)
-    read_back_dump "$sum"
-    facts=$(print_recorded_facts)
-    report_upload "$size" "$sum" "$facts$survey" "$warning"
-    exit
+  fetch_record
+  [ "$(record_field backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$uri belongs to another Backup. Start a new backup."
+  sum=$(record_field checksum)
+  size=$(record_size)
+  read_back_dump "$sum"
+  facts=$(print_recorded_facts)
+  report_upload "$size" "$sum" "$facts$survey" "$warning"
+  exit
   fi
 
   encrypted=false
   if ! is_encryption_ended; then
-    if is_encryption_requested; then encrypted=true; else require_unencrypted_predecessor; fi
+  if is_encryption_requested; then encrypted=true; else require_unencrypted_predecessor; fi
   fi
   pack $encrypted
   sum=$(file_checksum stored/dump)
@@ -10473,9 +10473,9 @@ storage/upload.sh: |
 storage/volume.sh: |
   
   make_directory() {
-    local mode
-    run_rclone write mkdir "$directory"
-    mode=$(stat -Lc %A "$VOLUME")
-    case $mode in ?????w*) chmod g+w "$directory" 2>/dev/null || true ;; esac
-    case $mode in ????????w*) chmod go+w "$directory" 2>/dev/null || true ;; esac
+  local mode
+  run_rclone write mkdir "$directory"
+  mode=$(stat -Lc %A "$VOLUME")
+  case $mode in ?????w*) chmod g+w "$directory" 2>/dev/null || true ;; esac
+  case $mode in ????????w*) chmod go+w "$directory" 2>/dev/null || true ;; esac
   }
