@@ -416,6 +416,9 @@ function uninstalling(): void {
     const { version } = JSON.parse((await execa('helm', ['status', '--output=json', ...release()])).stdout);
     await execa('helm', ['rollback', ...release(), String(version)]);
     await install('handover: [cronJob]', { orchard: true });
+    await patchReport({ metadata: { annotations: { 'minutehand.dev/except': '2099-12-25' } } });
+    const resume = () => patchReport({ spec: { suspend: false } });
+    await expect(resume()).rejects.toThrow('use minutehand resume');
     await patchReport({ metadata: { annotations: null }, spec: { suspend: false } });
     const { exitCode, all } = await uninstall(refused.hook);
     expect(exitCode, all).toBe(0);

@@ -77,6 +77,44 @@ spec:
   policyName: RELEASE_PREFIX.cron-job-deletes
   validationActions: [Deny]
 ---
+# Resume in Argo CD or k9s only clears spec.suspend. Kubernetes would then start a Job, even in a freeze.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: RELEASE_PREFIX.hand-back
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [batch]
+        apiVersions: [v1]
+        operations: [UPDATE]
+        resources: [cronjobs]
+  matchConditions:
+    - name: other-account
+      expression: >-
+        !(request.userInfo.username == 'RELEASE_USER')
+    - name: ends-handover
+      expression: >-
+        has(oldObject.metadata.annotations) && 'minutehand.dev/scheduler' in oldObject.metadata.annotations &&
+        has(oldObject.spec.suspend) && oldObject.spec.suspend && !(has(object.spec.suspend) && object.spec.suspend)
+  validations:
+    - expression: >-
+        !has(object.metadata.annotations) || ['cron', 'except', 'after'].all(name,
+        !('minutehand.dev/' + name in object.metadata.annotations) ||
+        object.metadata.annotations['minutehand.dev/' + name].matches('^\\s*$'))
+      message: >-
+        Kubernetes would ignore minutehand.dev/cron, except and after; use minutehand resume, or remove these
+        annotations to hand the CronJob back
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: RELEASE_PREFIX.hand-back
+spec:
+  policyName: RELEASE_PREFIX.hand-back
+  validationActions: [Deny]
+---
 # Limits the role minutehand-handover to CronJobs that were handed over. The rule for Jobs cannot read their CronJob:
 # the API server stops refreshing a policy's params once that policy has been deleted and installed again.
 apiVersion: admissionregistration.k8s.io/v1
@@ -118,7 +156,7 @@ spec:
         (has(oldObject.metadata.managedFields) && oldObject.metadata.managedFields.exists(entry,
         entry.manager == 'minutehand' && has(entry.subresource) && entry.subresource == 'status'))
       message: the CronJob is not handed over; set spec.suspend and minutehand.dev/scheduler
-    # A status write can also carry annotations. Ticks keep one on a CronJob with a calendar, and one on a follower.
+    # A status write can also carry annotations. Ticks keep one for the next slot, and one on a follower.
     - expression: >-
         request.operation != 'UPDATE' ||
         (variables.marks.all(key, key in variables.records || key in variables.newMarks) &&

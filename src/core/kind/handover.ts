@@ -1,4 +1,10 @@
-import { SCHEDULER_ANNOTATION, SUSPEND_ANNOTATION } from '#core/object/annotations.ts';
+import {
+  AFTER_ANNOTATION,
+  CRON_ANNOTATION,
+  EXCEPT_ANNOTATION,
+  SCHEDULER_ANNOTATION,
+  SUSPEND_ANNOTATION,
+} from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
@@ -53,6 +59,13 @@ export interface Handover {
   readonly handBack: string;
 }
 
+/** The admission policy `hand-back` rejects the edit while one of a CronJob's scheduling annotations remains. */
+function handBackAdvice(kind: ScheduleKind): string {
+  const edit = `set spec.${nativeSuspendField(kind)?.join('.')}: false and remove the annotation ${SCHEDULER_ANNOTATION}`;
+  if (!kind.rules.hasCalendars) return edit;
+  return `${edit}, with any ${CRON_ANNOTATION}, ${EXCEPT_ANNOTATION} and ${AFTER_ANNOTATION}`;
+}
+
 /**
  * Describes a handed-over schedule, or returns undefined. A mistyped scheduler name counts, because the schedule
  * stays suspended.
@@ -64,7 +77,7 @@ export function handoverOf(kind: ScheduleKind, object: KubeObject): Handover | u
     apiVersion: object.apiVersion,
     key: keyOf(object),
     paused: object.metadata.annotations?.[SUSPEND_ANNOTATION] === 'true',
-    handBack: `set spec.${nativeSuspendField(kind)?.join('.')}: false and remove the annotation ${SCHEDULER_ANNOTATION}`,
+    handBack: handBackAdvice(kind),
   };
 }
 

@@ -335,7 +335,25 @@ const POD_CASES: readonly RuleCase[] = [
 const HANDED_OVER = suspendedCronJob({ 'minutehand.dev/scheduler': 'minutehand' });
 const ANCHOR = { lastScheduleTime: '2026-01-01T03:00:00Z' };
 
+function resumes(before: Record<string, string>, after = before) {
+  const [given, { spec, ...edited }] = [before, after].map(suspendedCronJob);
+  return updates(given, { ...edited, spec: { ...spec, suspend: false } });
+}
+
+const SCHEDULER = { 'minutehand.dev/scheduler': 'minutehand' };
+
 const HANDOVER_CASES: readonly RuleCase[] = [
+  ...[
+    ['cron', '0 3 * * *', resumes({ ...SCHEDULER, 'minutehand.dev/cron': '0 3 * * *' }, {})],
+    ['except', '2027-12-25', resumes({ ...SCHEDULER, 'minutehand.dev/except': '' })],
+    ['after', 'extract', resumes({ 'minutehand.dev/after': 'extract' })],
+  ].map(([key, value, accepted]) => ({
+    name: `resuming a handed-over CronJob that has ${key}`,
+    file: 'admission/hand-back.yaml',
+    says: 'Kubernetes would ignore minutehand.dev/cron, except and after; use minutehand resume, or remove these annotations to hand the CronJob back',
+    accepted,
+    refused: resumes({ ...SCHEDULER, [`minutehand.dev/${key}`]: value }),
+  })),
   {
     name: "deleting a CronJob's Job without a role for CronJobs",
     file: 'admission/cron-job-deletes.yaml',

@@ -19,10 +19,7 @@ export function handoversText(handovers: readonly Handover[], style: TextOptions
       style,
     ),
     ...[...edits].map(([kind, edit]) => fitLine(`  ${kind}: ${edit}`, style)),
-    fitLine(
-      'Leave a schedule suspended if it should not run. Also remove the annotations of a calendar.',
-      style,
-    ),
+    fitLine('Leave a schedule suspended if it should not run.', style),
     '',
   ].join('\n');
 }
