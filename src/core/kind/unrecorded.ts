@@ -62,8 +62,8 @@ export function asUnrecorded(run: KubeObject, subject: Subject): KubeObject {
 }
 
 /**
- * Does the same for a backfill of a slot after the anchor. No history limit is safe for such a run, because any number of
- * other backfilled runs can follow it before a tick records the slot.
+ * Does the same for a backfill. No history limit is safe for such a run, because any number of other backfilled runs can
+ * follow it before a tick sees it.
  */
 export function asUnrecordedBackfill(run: KubeObject, subject: Subject): KubeObject {
   return markUnrecorded(hideFromHistory(run, subject));

@@ -49,7 +49,7 @@ test.each([
     const [job] = cluster.jobs;
     expect(cluster.cleanupOf(job)).toEqual({ ttl: undefined, isControlled: false });
 
-    await cluster.tick('01:11');
+    await cluster.tick('01:20');
     expect(cluster.cleanupOf(job)).toEqual({ ttl: fields.ttlSeconds, isControlled: true });
   },
 );
@@ -67,10 +67,22 @@ test('no tick repeats a backfilled due slot after its Job has expired', async ()
   expect(cluster.exists(job)).toBe(false);
 });
 
-test.each(['00:00', '00:20'])('a backfill of the recorded slot %s keeps its time to live', async (slot) => {
-  const cluster = await afterOutage({ ttlSeconds: 120 });
-  await cluster.backfill(slot);
-  const [job] = cluster.jobs;
-  expect(isUnrecorded(job)).toBe(false);
-  expect(cluster.cleanupOf(job)).toEqual({ ttl: 120, isControlled: true });
-});
+test.each([
+  ['00:00', { ttlSeconds: 120 }, true],
+  ['00:20', { ttlSeconds: 120 }, true],
+  ['00:00', { historyLimit: 0 }, true],
+  ['00:00', {}, false],
+])(
+  'a backfill of the recorded slot %s with %j is kept until a tick reads it: %s',
+  async (slot, fields, isKept) => {
+    const cluster = await afterOutage(fields);
+    await cluster.tick('01:05');
+    cluster.finish(cluster.jobs[0], true);
+    await cluster.tick('01:06');
+    await cluster.backfill(slot);
+    const job = cluster.jobs.at(-1);
+    expect(isUnrecorded(job)).toBe(isKept);
+    await cluster.tick('01:11');
+    expect(cluster.cleanupOf(job)).toEqual({ ttl: fields.ttlSeconds, isControlled: true });
+  },
+);

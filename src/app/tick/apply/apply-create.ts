@@ -79,15 +79,17 @@ export async function applyCreates(
   return outcomes;
 }
 
-/** Returns the run in a form that outlives its end, if the native controller could delete it before its slot is recorded. */
+/** Returns the run in a form that outlives its end, if the native controller could delete it before a tick has seen it. */
 function unrecordedRun(
   { owner }: Progress,
   { object, slot }: CreateChange,
   entry: Entry,
 ): KubeObject | undefined {
+  const mayPrune = nativeControllerMayPrune(entry);
+  // A follower must see each backfill, or it would take that success for one of the slot that it needs.
   if ('backfill' in owner)
-    return slot > entry.schedule.anchor ? asUnrecordedBackfill(object, entry) : undefined;
-  return nativeControllerMayPrune(entry) ? asUnrecorded(object, entry) : undefined;
+    return mayPrune || slot > entry.schedule.anchor ? asUnrecordedBackfill(object, entry) : undefined;
+  return mayPrune ? asUnrecorded(object, entry) : undefined;
 }
 
 async function applyCreate(progress: Progress, change: CreateChange): Promise<CreateOutcome> {
