@@ -6,7 +6,7 @@ import { play, type SchedulingRecording } from './scheduling.ts';
 
 /** A situation, the annotation that decides it, and the start of a fact that needs the annotation. */
 const CONTROLS = [
-  ['a slot that an edit moves into the past', 'next-slot', 'starts '],
+  ['a freeze without an end, which is then lifted', 'next-slot', 'starts '],
   ['a busy concurrency group', 'concurrency-group', 'starts '],
   ['a follower whose Plan is still running', 'after', 'starts '],
   ["a follower whose predecessor's successful Job is gone", 'after-result', 'starts '],
@@ -28,7 +28,24 @@ const RECORDINGS = releasesWith('scheduling').flatMap((release) =>
   unpacked(`${release}/scheduling`).map((one: SchedulingRecording) => ({ ...one, release })),
 );
 
-test.each(RECORDINGS)(
+/** The upgrade guide has this change: those releases left the day without a run. */
+const isMove = ({ situation }: SchedulingRecording) =>
+  situation === 'a slot that an edit moves into the past';
+
+test.each(RECORDINGS.filter(isMove))(
+  '$release: its record lets a moved slot run once',
+  async ({ objects, steps }) => {
+    const { facts } = await play(run, objects, steps);
+    const starts = Object.values(facts).map((all) => all.find((fact) => fact.startsWith('starts ')));
+    expect(starts).toEqual([
+      expect.stringMatching(/^starts orders-\d+ for (2027-03-03T09:00:00Z), report-\d+ for \1$/),
+      'starts nothing',
+      expect.stringMatching(/^starts orders-\d+ for (2027-03-04T09:00:00Z), report-\d+ for \1$/),
+    ]);
+  },
+);
+
+test.each(RECORDINGS.filter((one) => !isMove(one)))(
   '$release: $situation gives the same runs and JSON',
   async ({ objects, steps, facts }) => {
     const current = await play(run, objects, steps);

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import { SCHEDULER_ANNOTATION } from '#core/object/annotations.ts';
+import { formatInstant, instant } from '#core/time/instant.ts';
 import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { makeAccount } from '#test/cluster/roles/accounts.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
@@ -11,7 +12,8 @@ import { until } from '#test/cluster/support/until.ts';
 import { createAll, createNamespace } from '#test/cluster/world/api.ts';
 import { cronJob } from '#test/cluster/world/objects.ts';
 import { daysAfter, NOW, SLOT } from '#test/cluster/world/times.ts';
-import { type Measurement, median, type Section } from './section.ts';
+import { buildsWith, type Measurement, median, type NamedBuild, type Section } from './section.ts';
+import { takeTurns } from './turns.ts';
 import { withServer } from './with-server.ts';
 
 const NAMESPACE = 'bench';
@@ -23,12 +25,16 @@ const PATIENCE_MS = 600_000;
 const STILL_WRITES_MS = 3_000;
 /** The number of Minutehand ticks, each on a different day. */
 const ROUNDS = 3;
+const HANDOVER = { metadata: { annotations: { [SCHEDULER_ANNOTATION]: 'minutehand' } } };
 
-async function plant(server: ApiServer, slot: number, count: number): Promise<void> {
+async function plant(server: ApiServer, slot: number, count: number, isHandedOver = false): Promise<void> {
   const minutes = Math.floor((slot % DAY) / MINUTE);
   const schedule = `${minutes % 60} ${Math.floor(minutes / 60)} * * *`;
   const cronJobs = Array.from({ length: count }, (_, index) =>
-    cronJob(`${NAMESPACE}/nightly-${String(index).padStart(4, '0')}`, { spec: { schedule } }),
+    cronJob(`${NAMESPACE}/nightly-${String(index).padStart(4, '0')}`, {
+      spec: { schedule, suspend: isHandedOver },
+      ...(isHandedOver && HANDOVER),
+    }),
   );
   await createNamespace(server, NAMESPACE);
   await createAll(server, CRON_JOB, cronJobs);
@@ -99,29 +105,31 @@ interface Round extends Starts {
   readonly cpu: number;
 }
 
-/** Measures the bundle, with a service account that has the tick's roles. */
+/** Prepares the due CronJobs, and returns the tick of a day. Its service account has the tick's roles. */
+async function ticksOn(server: ApiServer, bundle: string, count: number, isHandedOver: boolean) {
+  await installPolicies(server);
+  const name = 'minutehand-reconcile';
+  const role = isHandedOver ? 'minutehand-handover' : 'minutehand-cron-jobs';
+  const account = await makeAccount(server, { namespace: 'ticks', name, roles: [name, role] });
+  await plant(server, SLOT, count, isHandedOver);
+  const audit = server.auditTail();
+  // Warm the compile cache before the measured rounds.
+  await startTick({ bundle, ...account }, instant(SLOT - MINUTE)).ended;
+  return async (day: number): Promise<Round> => {
+    const now = daysAfter(NOW, day);
+    await audit.next();
+    const { code, milliseconds, usage, stderr } = await startTick({ bundle, ...account }, now).ended;
+    if (code !== 0 || usage === undefined)
+      throw new Error(`the tick at ${formatInstant(now)} ended with ${code}:\n${stderr}`);
+    return { ...startsIn(await audit.next(), count), whole: milliseconds, cpu: usage.cpu };
+  };
+}
+
 function ours(bundle: string, count: number): Promise<readonly Round[]> {
   return withServer(async (server) => {
-    await installPolicies(server);
-    const name = 'minutehand-reconcile';
-    const account = await makeAccount(server, {
-      namespace: 'ticks',
-      name,
-      roles: [name, 'minutehand-cron-jobs'],
-    });
-    await plant(server, SLOT, count);
-    const audit = server.auditTail();
-    const tick = async (now: Instant): Promise<Round> => {
-      await audit.next();
-      const { code, milliseconds, usage, stderr } = await startTick({ bundle, ...account }, now).ended;
-      if (code !== 0 || usage === undefined)
-        throw new Error(`the tick at ${formatInstant(now)} ended with ${code}:\n${stderr}`);
-      return { ...startsIn(await audit.next(), count), whole: milliseconds, cpu: usage.cpu };
-    };
-    // Warm the compile cache before the measured rounds.
-    await startTick({ bundle, ...account }, instant(SLOT - MINUTE)).ended;
+    const tick = await ticksOn(server, bundle, count, false);
     const rounds: Round[] = [];
-    for (let day = 0; day < ROUNDS; day++) rounds.push(await tick(daysAfter(NOW, day)));
+    for (let day = 0; day < ROUNDS; day++) rounds.push(await tick(day));
     return rounds;
   });
 }
@@ -169,6 +177,55 @@ export const cronJobsSection = (count: number): Section => ({
         rounds.map(({ whole }) => whole),
         `with a kubeconfig; ${median(rounds.map(({ cpu }) => cpu)).toFixed(0)} ms of processor time`,
       ),
+    ];
+  },
+});
+
+interface Ticker {
+  readonly subject: string;
+  readonly tick: (day: number) => Promise<Round>;
+}
+
+/** Gives each build its own server, so that none finds the records of another. */
+function withTickers<Result>(
+  [build, ...others]: readonly NamedBuild[],
+  count: number,
+  work: (tickers: readonly Ticker[]) => Promise<Result>,
+): Promise<Result> {
+  if (build === undefined) return work([]);
+  return withServer(async (server) => {
+    const tick = await ticksOn(server, build.bundle, count, true);
+    // The first run after a handover has further writes.
+    await tick(0);
+    return withTickers(others, count, (rest) =>
+      work([{ subject: `minutehand${build.suffix}`, tick }, ...rest]),
+    );
+  });
+}
+
+/** Target: the time from the first start to the last is no longer than that of 0.11.0, as `--baseline`. */
+export const handedOverSection = (count: number, rounds: number, baseline: string | undefined): Section => ({
+  name: 'handed-over',
+  run: async (say) => {
+    const reason = missingReason(readAssets());
+    if (reason !== undefined) {
+      say(`left out, ${reason}: run npm run cluster:setup`);
+      return [];
+    }
+    const results = await withTickers(buildsWith(baseline).toReversed(), count, (tickers) =>
+      takeTurns(tickers, rounds, ({ tick }, round) => tick(round + 1)),
+    );
+    const rows = (span: string, timeOf: (round: Round) => number): Measurement[] =>
+      results.map(([{ subject }, samples]) => ({
+        scenario: `${count} handed-over CronJobs, ${span}`,
+        subject,
+        runs: samples.map(timeOf),
+        items: count,
+        note: samples[0]?.note ?? '',
+      }));
+    return [
+      ...rows('first to last start', ({ milliseconds }) => milliseconds),
+      ...rows('the whole tick', ({ whole }) => whole),
     ];
   },
 });

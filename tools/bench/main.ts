@@ -7,7 +7,7 @@ import { backupsSection } from './backups.section.ts';
 import { calendarSections } from './calendars.section.ts';
 import { cleanupSection } from './cleanup.section.ts';
 import { COMMAND_ROWS, COMMAND_SIZES, COMMAND_STORES, commandsSection } from './commands/commands.section.ts';
-import { cronJobsSection } from './cron-jobs.section.ts';
+import { cronJobsSection, handedOverSection } from './cron-jobs.section.ts';
 import { filesSections } from './files.section.ts';
 import { healthSection } from './health.section.ts';
 import { historySections } from './history.section.ts';
@@ -78,6 +78,7 @@ const SECTIONS: readonly Section[] = [
   reconcileSection,
   snapshotsSection,
   cronJobsSection(Math.ceil(500 * size)),
+  handedOverSection(Math.ceil(500 * size), rounds, baseline),
   ...historySections({ size, rounds, namespaces }, baseline),
   backupsSection({ size, rounds, namespaces, baseline }),
   cleanupSection({ size, rounds, namespaces }),

@@ -47,8 +47,8 @@ export interface PassContext {
 
 type PassCallbacks = Optional<{
   onSchedule: (done: number, total: number) => void;
-  /** Called when only the writes of slow namespaces are left. */
-  onWaiting: () => void;
+  /** Called when only the next-slot records and the writes of slow namespaces are left. */
+  followUp: () => Promise<unknown>;
 }>;
 
 /**

@@ -124,20 +124,20 @@ async function applyAndFollowUp(
   const { request, limits, options } = context;
   let followUp: Promise<LaterPass | undefined> | undefined;
 
-  function beginFollowUpOnce(): void {
+  async function followUpOnce(): Promise<unknown> {
     const isIdle = ({ metadata }: KubeObject): boolean =>
       options.isolation?.queue.isIdle(metadata.namespace ?? '') ?? true;
     const ready = createdOrders().filter(isIdle);
-    if (followUp !== undefined || ready.length === 0 || limits.isStopped()) return;
-    followUp = runLaterPass(context, () => decideFollowUp(checked, ready, request.reading));
-    // It is awaited once the slow namespaces have finished.
-    followUp.catch(() => undefined);
+    if (followUp === undefined && ready.length > 0 && !limits.isStopped()) {
+      request.onPhaseEnd?.('apply');
+      followUp = runLaterPass(context, () => decideFollowUp(checked, ready, request.reading));
+    }
+    return followUp;
   }
 
-  const mainPass = await applyPass(context, checked, { onSchedule, onWaiting: beginFollowUpOnce });
+  const mainPass = await applyPass(context, checked, { onSchedule, followUp: followUpOnce });
   const isWhole = !(mainPass.report.partial && limits.isStopped());
   request.onPhaseEnd?.('apply');
-  beginFollowUpOnce();
   return { mainPass, isWhole, followUp: await followUp };
 }
 

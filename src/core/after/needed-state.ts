@@ -42,7 +42,7 @@ function stateWithoutRun(predecessor: ScheduleRuns, slot: Instant): NeededState 
 /** Whether a tick would still start the slot. */
 function isDue({ schedule, timing }: ScheduleRuns, slot: Instant): boolean {
   const isAfterAnchor = slot > schedule.anchor;
-  // An edit of a calendar starts no run for the past. `basesAfter` is that limit.
+  // `basesAfter` leaves out the slots that an edit has put into the past, and that do not start.
   const isAfterEdit = slot > timing.basesAfter;
   const isInCalendar = latestAtOrBefore(timing, slot) === slot;
   return isAfterAnchor && isAfterEdit && isInCalendar;

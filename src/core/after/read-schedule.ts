@@ -1,10 +1,12 @@
 /** Opens a listed schedule with its slots and runs, so that a follower can ask about them. */
 
 import { compileSchedule } from '#core/decide/decide.ts';
+import { withSlotsDueAfterEdit } from '#core/decide/due-after-edit.ts';
 import type { Member, MemberLists } from '#core/group/members.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
 import { readRuns } from '#core/kind/read-runs.ts';
+import { settingsFor } from '#core/kind/settings-for.ts';
 import { objectsOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { lazy } from '#core/object/lazy.ts';
@@ -37,7 +39,12 @@ export function scheduleReader(input: PredecessorInput): ScheduleReader {
     const object = current?.(listed) ?? listed;
     const result = openSchedule(kind, { object }, { settings, now, referents: referentsOf(observed) });
     if (result.state === 'invalid') return undefined;
-    const { schedule } = result;
+    const { graceSeconds } = settingsFor(settings, object);
+    const schedule = withSlotsDueAfterEdit(
+      { kind, schedule: result.schedule, proved: undefined },
+      now,
+      graceSeconds,
+    );
     const compiled = compileSchedule(schedule);
     if (!compiled.ok) return undefined;
     const { timing } = compiled;

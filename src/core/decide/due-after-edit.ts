@@ -1,5 +1,5 @@
 /**
- * Decides which past slots of a schedule with a calendar are due after an edit, an interrupted tick or a hand-back. A
+ * Decides which past slots of a CronJob or Plan are due after an edit, an interrupted tick or a hand-back. A
  * hand-back ends a handover, so that the schedule's usual controller starts its runs again. `draft.ts` applies this
  * before a tick decides on the schedule.
  *
@@ -7,9 +7,9 @@
  * slots from the `recorded` one on are due. This file compares it with `handled`, the latest slot that has started or
  * is done, and with `editedAt`, the time of the last edit, to find the exceptions.
  *
- * A record of a future slot needs no correction. The tables have every case of a past one. In the examples, it is
- * 10:00, the calendar has 03:00, 06:00 and 09:00, and the spec's expression has 04:00 and 08:00. Of several due slots,
- * the latest supersedes the others, as always.
+ * due-after-move.ts decides on a slot before the recorded one. The tables have every case of a past record. In the
+ * examples, it is 10:00, the calendar has 03:00, 06:00 and 09:00, and the spec's expression has 04:00 and 08:00. Without
+ * annotations, the calendar is the spec's expression. Of several due slots, the latest supersedes the others, as always.
  *
  * If `recorded <= handled`, the record is outdated. Either a tick was killed between starting a run and updating the
  * record, or the usual controller started the run during a hand-back:
@@ -41,6 +41,7 @@ import { isSlotOf } from '#core/slot/due-window.ts';
 import { compileTiming, type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant, later } from '#core/time/instant.ts';
 import { compileSchedule } from './decide.ts';
+import { withSlotDueAfterMove } from './due-after-move.ts';
 import { keepsNextSlot } from './next-slot-change.ts';
 import type { Entry } from './settle.ts';
 
@@ -78,7 +79,9 @@ function wasTickInterrupted(record: PastRecord): boolean {
 
 /** Returns the first time that may be due, if the record is outdated (cases 1 to 5). */
 function firstDueTime(record: PastRecord): number {
-  const { handled, editedAt, spec } = record;
+  const { handled, editedAt, calendar, spec } = record;
+  // A plain expression that still has the handled slot shows no sign of a move, so no edit takes a missed slot away.
+  if (calendar.calendar === undefined && isInCalendar(record, handled)) return handled + 1;
   // The slots since the interrupted tick are due, except those before an edit, which may have added them.
   if (wasTickInterrupted(record)) return later(handled, editedAt) + 1;
   // The schedule was handed back and then over again. The spec applied in between, so nothing was missed before the
@@ -102,44 +105,57 @@ function isMovedAfterPassing(record: PastRecord): boolean {
   return hasUntimedEdit;
 }
 
-/** Returns undefined if the record is missing or names a future slot, or if the schedule is invalid. */
-function readPastRecord(schedule: Schedule, handled: Instant, now: Instant): PastRecord | undefined {
-  const { object, timing } = schedule;
-  const recorded = recordedNextSlot(object);
-  if (recorded === undefined || recorded > now) return undefined;
-  const calendar = compileSchedule(schedule);
-  const cleanCalendar = compileSchedule({ timing: { ...timing, dst: 'clean' } });
-  // With a calendar, `expression` is the calendar's text, and `specExpression` keeps that of the spec.
+/** With a calendar, `expression` is the calendar's text, and `specExpression` keeps that of the spec. */
+function specTimingOf({ timing }: Schedule): Timing | undefined {
   const spec = compileTiming({ ...timing, expression: timing.calendar?.specExpression ?? timing.expression });
-  if (!calendar.ok || !cleanCalendar.ok || !spec.ok) return undefined;
+  return spec.ok ? withoutLowerBound(spec.timing) : undefined;
+}
+
+/** Returns undefined if the schedule is invalid. */
+function readPastRecord(
+  schedule: Schedule,
+  recorded: Instant,
+  handled: Instant,
+  now: Instant,
+): PastRecord | undefined {
+  const calendar = compileSchedule(schedule);
+  const cleanCalendar = compileSchedule({ timing: { ...schedule.timing, dst: 'clean' } });
+  const spec = specTimingOf(schedule);
+  if (!calendar.ok || !cleanCalendar.ok || spec === undefined) return undefined;
   return {
-    recorded: instant(recorded),
+    recorded,
     handled,
-    editedAt: writtenByOthersAt(object, now),
+    editedAt: writtenByOthersAt(schedule.object, now),
     // The lower bound hides the slots before the recorded one, and the handled slot may be among them.
     calendar: withoutLowerBound(calendar.timing),
     cleanCalendar: withoutLowerBound(cleanCalendar.timing),
-    spec: withoutLowerBound(spec.timing),
+    spec,
   };
 }
 
+type Subject = Pick<Entry, 'kind' | 'schedule' | 'proved'>;
+
+/** A Plan has no record before its first calendar, which may move it from the time in its spec. */
+function withoutRecord(subject: Subject, now: Instant): Schedule {
+  const { kind, schedule } = subject;
+  const spec = kind.backups && specTimingOf(schedule);
+  return spec ? withSlotDueAfterMove(subject, nextSlotOfSpec(spec, schedule.anchor), now) : schedule;
+}
+
 /**
- * Returns the schedule with one of two corrections, or as it is:
+ * Returns the schedule with a correction, or as it is:
  * - Cases 1 to 5 replace `timing.basesAfter`, the lower bound: only slots after that time can be due. It was set to
  *   just before the recorded slot when the schedule was read.
  * - Cases 8 and 9 set `pin`, which makes one slot due although the calendar does not have it.
  */
-export function withSlotsDueAfterEdit(
-  subject: Pick<Entry, 'kind' | 'schedule' | 'proved'>,
-  now: Instant,
-  graceSeconds: number,
-): Schedule {
+export function withSlotsDueAfterEdit(subject: Subject, now: Instant, graceSeconds: number): Schedule {
   const { schedule, proved } = subject;
-  // The record counts only if ticks run the schedule by a calendar, or did so until its latest edit.
   if (!keepsNextSlot(subject)) return schedule;
+  const recorded = recordedNextSlot(schedule.object);
+  if (recorded === undefined) return withoutRecord(subject, now);
+  if (recorded > now) return withSlotDueAfterMove(subject, recorded, now);
   // `proved` is a slot that has a run, but that the status has not recorded yet.
-  const handled = later(schedule.anchor, proved);
-  const record = readPastRecord(schedule, handled, now);
+  const record = readPastRecord(schedule, instant(recorded), later(schedule.anchor, proved), now);
   if (record === undefined) return schedule;
   if (record.recorded <= record.handled) {
     // One second before the first due time. A slot of the last `graceSeconds` is always due, so the bound is also
@@ -147,7 +163,7 @@ export function withSlotsDueAfterEdit(
     const basesAfter = boundBefore(firstDueTime(record), now, graceSeconds);
     return { ...schedule, timing: { ...schedule.timing, basesAfter } };
   }
-  if (!isMovedAfterPassing(record)) return schedule;
+  if (!isMovedAfterPassing(record)) return withSlotDueAfterMove(subject, recorded, now);
   // With `alone: false`, later slots become due as usual, even if the pinned one has not run.
   return { ...schedule, pin: { at: record.recorded, alone: false } };
 }

@@ -1,4 +1,5 @@
 import { writtenByOthersAt } from '#core/kind/edited-at.ts';
+import { isHandedOver } from '#core/kind/handover.ts';
 import { nextSlotRecord, recordedNextSlot } from '#core/kind/next-slot-record.ts';
 import { type AnnotateChange, type ApplyChange, preconditionOf } from '#core/model/change.ts';
 import { NEXT_SLOT_ANNOTATION } from '#core/object/annotations.ts';
@@ -9,7 +10,7 @@ import { formatInstant, type Instant, instant, later } from '#core/time/instant.
 import { dueSlotsOf, timingOf } from './entry-timing.ts';
 import type { Entry } from './settle.ts';
 
-/** Whether ticks run the schedule by a calendar, or have done so until its latest edit. */
+/** Whether ticks run the schedule as a handed-over CronJob or by a calendar, or had a calendar until its latest edit. */
 export function keepsNextSlot({ kind, schedule }: Pick<Entry, 'kind' | 'schedule'>): boolean {
   return kind.rules.hasCalendars === true && schedule.timing.basesAfter !== undefined;
 }
@@ -25,10 +26,11 @@ function addedUpTo({ schedule: { object, anchor }, decision }: Entry): Instant |
 
 /** Removing a calendar is an edit too, so the record stays until a slot of the spec is handled. Null removes it. */
 function wantedRecord(entry: Entry, timing: Timing, status: ApplyChange | undefined): string | null {
-  const { schedule } = entry;
+  const { kind, schedule } = entry;
   const anchor = later(schedule.anchor, timeOf(readTime(status?.fields, 'lastScheduleTime')));
   if (schedule.pin !== undefined && schedule.pin.at > anchor) return formatInstant(schedule.pin.at);
-  if (timing.calendar !== undefined) return nextSlotRecord(timing, later(anchor, addedUpTo(entry)));
+  if (timing.calendar !== undefined || isHandedOver(kind, schedule.object))
+    return nextSlotRecord(timing, later(anchor, addedUpTo(entry)));
   const isSpent = anchor > schedule.anchor || anchor >= (recordedNextSlot(schedule.object) ?? anchor);
   return isSpent ? null : nextSlotRecord(timing, anchor);
 }

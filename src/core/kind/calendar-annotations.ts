@@ -3,7 +3,7 @@ import { CRON_ANNOTATION, EXCEPT_ANNOTATION, NEXT_SLOT_ANNOTATION } from '#core/
 import type { KubeObject } from '#core/object/object.ts';
 import { calendarText, hasEntries } from '#core/slot/calendar/compile-calendar.ts';
 import { zoneInPrefix } from '#core/slot/prefix.ts';
-import { handoverAdvice, isNativelySuspended } from './handover.ts';
+import { handoverAdvice, isHandedOver, isNativelySuspended } from './handover.ts';
 import type { Finding, OpenContext, Opened, Schedule, ScheduleKind } from './kind.ts';
 import { stoppingKeyFindings } from './near-miss.ts';
 import { lowerBoundOf } from './next-slot-record.ts';
@@ -76,7 +76,8 @@ function withIgnoredKeys(schedule: Schedule, ignored: readonly Finding[]): Sched
 function applyCalendar(kind: ScheduleKind, schedule: Schedule, { settings, now }: Context): Schedule {
   const { object } = schedule;
   const hasCalendar = calendarKeysOf(object).length > 0;
-  if (!hasCalendar && object.metadata.annotations?.[NEXT_SLOT_ANNOTATION] === undefined) return schedule;
+  const hasRecord = object.metadata.annotations?.[NEXT_SLOT_ANNOTATION] !== undefined;
+  if (!hasCalendar && !hasRecord && !isHandedOver(kind, object)) return schedule;
   if (!kind.rules.hasCalendars) return withIgnoredKeys(schedule, unsupportedCalendarFindings(object));
   const writer = writerOf(kind, object, settings);
   if (writer.state === 'observed')

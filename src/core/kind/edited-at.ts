@@ -96,3 +96,13 @@ export function writtenByOthersAt({ metadata }: KubeObject, now: Instant): Insta
   const times = writes.map(({ time }) => timeOf(readTimeValue(time)));
   return latestOf(times.filter((at) => at !== undefined && at <= now));
 }
+
+/** The time of the last edit, if Minutehand has written nothing since. An older time may not be that of the last edit. */
+export function unseenEditAt(object: KubeObject, now: Instant): Instant | undefined {
+  const own = (object.metadata.managedFields ?? []).filter(({ manager }) =>
+    manager?.startsWith(FIELD_MANAGER),
+  );
+  const seenAt = latestOf(own.map(({ time }) => timeOf(readTimeValue(time))));
+  const at = writtenByOthersAt(object, now);
+  return at !== undefined && seenAt !== undefined && at > seenAt ? at : undefined;
+}

@@ -8,8 +8,8 @@ import { formatIfSet, type Instant, instant, parseInstant } from '#core/time/ins
 import type { Schedule } from './kind.ts';
 
 /*
- * An edit of a calendar can add slots between the last run and now. They must not run, but a slot that was missed or
- * held must. To tell them apart, ticks record the first slot that the schedule has yet to handle.
+ * An edit can put slots between the last run and now. Most must not run, but a slot that was missed or held must. To
+ * tell them apart, ticks record the first slot that the schedule has yet to handle.
  */
 
 const NO_SLOT = 'none';
@@ -36,7 +36,7 @@ export function boundBefore(first: number, now: Instant, graceSeconds: number): 
 }
 
 /**
- * The time up to which no slot is due. Without a record, the calendar is new, and the spec has applied until now.
+ * The time up to which no slot is due. Without a record, the spec has applied until now.
  * @param schedule must still have the timing of its spec
  */
 export function lowerBoundOf(schedule: Schedule, now: Instant, graceSeconds: number): Instant {

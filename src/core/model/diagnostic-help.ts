@@ -63,7 +63,7 @@ export const DIAGNOSTIC_HELP = {
     'A calendar uses `H`, but its manifest has no namespace, so the forecast may be wrong.',
   MixedDayList: 'A list such as `B#1,3` has a calendar day that looks like a business day.',
   MonthWithoutRun: 'One of the next 24 months loses its run of `B#n` or `LW`.',
-  RunMovedAcrossNow: "An edit of the holidays skips or repeats this month's run.",
+  RunMovedAcrossNow: 'An edit halves the time between two runs, or leaves a month without its run.',
   ForbidWithoutDeadline:
     'A CronJob forbids concurrent runs and has no deadline, so one Job can block it forever.',
   LimitDropsRuns: "In a simulation, slots expire because runs wait for a repository's concurrency limit.",

@@ -248,6 +248,7 @@ export const GUARD_NAMES = [
   'shortens-retention',
   'left-behind',
   'overwrites-data',
+  'run-gap',
 ] as const;
 
 export type GuardName = (typeof GUARD_NAMES)[number];
@@ -272,6 +273,7 @@ export const RECOMMENDED_GUARDS: readonly Exclude<GuardName, 'peak'>[] = [
   'loses-data',
   'never-fires',
   'overwrites-data',
+  'run-gap',
   'shortens-retention',
   'stops',
   'unprotected',

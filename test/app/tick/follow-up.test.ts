@@ -63,6 +63,14 @@ describe.each(['whole', 'needed', 'large'])('with %s reads', (reads) => {
   });
 });
 
+test('the record of the next slot is written after the Job of a backup', async () => {
+  const site = dueSite({ verify: 'each', except: '2099-12-25' });
+  await site.tick();
+  expect(creates(site)).toEqual(['BackupJob', 'backup Job']);
+  expect(site.store.writes().at(-1)?.key.kind).toBe('Plan');
+  expect(site.first('Plan').metadata.annotations).toHaveProperty(['minutehand.dev/next-slot']);
+});
+
 test('a new Backup gets no test if the weekly test is not due', async () => {
   const site = await new BackupCluster({ verify: '0 0 * * 3' }).days(2);
   expect(site.verified).toEqual([nameOf(site.first('Backup'))]);

@@ -191,10 +191,16 @@ test.each([
   ['02:59', '03:59', [null]],
   ['03:59', '04:30', [null]],
 ])(
-  'with a removed calendar and the last slot %s, a tick at %s changes the record of 03:59 to %j',
+  'on a Plan with a removed calendar and the last slot %s, a tick at %s changes the record of 03:59 to %j',
   (last, time, expected) => {
     const objects = memberObjects([
-      { name: 'a', cron: '59 * * * *', last, annotations: { 'next-slot': '2027-03-02T03:59:00Z' } },
+      {
+        name: 'a',
+        plan: true,
+        cron: '59 * * * *',
+        last,
+        annotations: { 'next-slot': '2027-03-02T03:59:00Z' },
+      },
     ]);
     const [{ changes }] = decided(objects, at(`2027-03-02T${time}:00Z`)).changeSet.schedules;
     expect(changes.flatMap(({ annotations = {} }) => Object.values(annotations))).toEqual(expected);

@@ -131,18 +131,22 @@ async function editedAt(time: string, before: string, after: string) {
   const started = await world.tick(time);
   world.finish(time);
   const edit = { keys: { cron: MONTH_END, except: after } };
-  const [{ broken }] = (await world.diff(time, edit)).schedules;
+  const [{ broken, merge }] = (await world.diff(time, edit)).schedules;
   world.apply(edit);
   for (let day = Number.parseInt(time, 10); day <= 31; day++)
     started.push(...(await world.tick(`${day} 18:00`)));
-  return { warnings: broken.map(({ code }) => code), started };
+  started.push(...(await world.tick('2027-04-01T00:00:00Z')));
+  return {
+    warnings: [...broken.map(({ code }) => code), ...(merge.gap?.effect ? [merge.gap.effect] : [])],
+    started,
+  };
 }
 
 test.each([
   ['adds holidays in time', '20 12:00', '', EASTER, [], ['25 18:00']],
-  ['adds holidays too late', '27 12:00', '', EASTER, ['RunMovedAcrossNow'], []],
+  ['moves the run into the past', '27 12:00', '', EASTER, [], ['25 18:00']],
   ['removes holidays in time', '20 12:00', EASTER, '', [], ['31 18:00']],
-  ['removes holidays after the run', '27 12:00', EASTER, '', ['RunMovedAcrossNow'], ['25 18:00', '31 18:00']],
+  ['removes holidays after the run', '27 12:00', EASTER, '', ['halved'], ['25 18:00', '31 18:00']],
   ['adds a freeze', '20 12:00', '', '2027-03-31T00:00..2027-03-31', ['MonthWithoutRun'], []],
   ['adds a holiday beside an older loss', '20 12:00', '* * * 8 *', '* * * 8 *; 2027-03-31', [], ['30 18:00']],
 ])(

@@ -26,7 +26,7 @@ describe.each(['CronJob', 'Plan'])('a %s', (kind) => {
     ['moves it at an unknown time', { cron: '0 6 * * *' }, undefined, ['02 18:00']],
     ['removes the calendar', {}, '02 19:00', ['02 18:00']],
     ['moves it to a time that has passed too', { cron: '0 19 * * *' }, '02 19:30', ['02 19:00']],
-    ['moves it before it is due', { cron: '0 6 * * *' }, '02 12:00', []],
+    ['moves it before it is due', { cron: '0 6 * * *' }, '02 12:00', kind === 'Plan' ? ['02 06:00'] : []],
     ['excludes it', { cron: '0 6,18 * * *', except: '* 18 2 3 *' }, '02 19:00', []],
   ])('with a missed slot, an edit that %s (%j at %s) starts %j', async (_, keys, editedAt, started) => {
     const world = await afterRun();

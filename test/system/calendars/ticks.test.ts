@@ -8,8 +8,7 @@ import { calendarWorld, march } from './world.ts';
 type Keys = NonNullable<CalendarParts['keys']>;
 
 /** Each edit on the 1st at 12:00 adds a slot that is after the last run, and in the past. */
-const EDITS: [string, Keys, Keys, next: string][] = [
-  ['adding a calendar', {}, { cron: '0 5 * * *' }, '02 05:00'],
+const ADDITIONS: [string, Keys, Keys, next: string][] = [
   ['adding a line', { cron: '0 3 * * *' }, { cron: '0 3 * * *; 0 9 * * *' }, '02 03:00'],
   [
     'ending a freeze',
@@ -17,11 +16,15 @@ const EDITS: [string, Keys, Keys, next: string][] = [
     { cron: '0 3,9 * * *' },
     '02 03:00',
   ],
+];
+const MOVES: typeof ADDITIONS = [
+  ['adding a calendar', {}, { cron: '0 5 * * *' }, '02 05:00'],
   ['removing the calendar', { cron: '0 1 * * *' }, {}, '02 03:00'],
 ];
 
 describe.each(['CronJob', 'Plan'])('a %s', (kind) => {
-  test.each(EDITS)(
+  // A Plan starts a slot that was moved.
+  test.each(kind === 'Plan' ? ADDITIONS : [...ADDITIONS, ...MOVES])(
     '%s starts no run for the past, as the offline diff says',
     async (_, before, after, next) => {
       const world = await calendarWorld({ kind, keys: before });

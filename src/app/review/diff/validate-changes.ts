@@ -1,12 +1,7 @@
 /** The part of `diff` that validates the changed objects. */
 
 import { checkReferences, type ReferenceCheck } from '#app/health/next-run/reference-check.ts';
-import {
-  buildCheckContext,
-  checkObject,
-  checkScheduleEdit,
-  checkUpdate,
-} from '#app/review/validate/check-object.ts';
+import { buildCheckContext, checkObject, checkUpdate } from '#app/review/validate/check-object.ts';
 import { groupDeadlineWarnings } from '#app/review/validate/group-deadlines.ts';
 import { misspelledKindDiagnostic } from '#app/session/config/unknown-kind.ts';
 import { readPolicies } from '#app/session/load/read-policies.ts';
@@ -112,17 +107,6 @@ function updateErrors(touched: readonly ChangedObject[], request: DiffRequest): 
   );
 }
 
-function editWarnings(
-  touched: readonly ChangedObject[],
-  tick: Tick,
-  { now }: DiffRequest,
-): readonly Diagnostic[] {
-  const context = { kinds: tick.kinds, settings: tick.settings, referents: referentsOf(tick.observed), now };
-  return touched.flatMap(({ source, old }) =>
-    old === undefined ? [] : checkScheduleEdit(old, source, context),
-  );
-}
-
 /** A change to one member can endanger the deadline of another, so this checks the whole group. */
 function groupWarnings(
   touched: readonly ChangedObject[],
@@ -193,7 +177,6 @@ export async function withValidation(
   const diagnostics = [
     ...validated.diagnostics,
     ...updateErrors(touched, request),
-    ...editWarnings(touched, after, request),
     ...groupWarnings(touched, head, after, request),
   ];
   const former = await validateSide(olds, base, before, request, baseInput.references);

@@ -10,7 +10,7 @@ import { CRON_ANNOTATION, EXCEPT_ANNOTATION } from '#core/object/annotations.ts'
 import type { KubeObject } from '#core/object/object.ts';
 import { MAX_BUSINESS_DAY, MAX_MOVE_DAYS } from '#core/slot/business-day.ts';
 import { hiddenEntries } from '#core/slot/calendar/hidden-entries.ts';
-import { type CrossedRun, crossedRuns, lostDates } from '#core/slot/calendar/monthly-runs.ts';
+import { lostDates } from '#core/slot/calendar/monthly-runs.ts';
 import { parseExclusion } from '#core/slot/calendar/parse-entry.ts';
 import { quote } from '#core/slot/problem.ts';
 import type { Timing } from '#core/slot/timing.ts';
@@ -19,7 +19,6 @@ import { plural } from '#core/text/plural.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 const CRON_PATH = ['metadata', 'annotations', CRON_ANNOTATION];
-const EXCEPT_PATH = ['metadata', 'annotations', EXCEPT_ANNOTATION];
 
 /** The compiled timing, or undefined if the schedule has no calendar or is invalid. */
 function calendarOf(schedule: Schedule): Timing | undefined {
@@ -87,35 +86,6 @@ export function mixedDayNotes(schedule: Schedule): readonly Finding[] {
       fix: `for two business days, write \`${businessDay},B#${day}\`; to keep the calendar day, move it to the front of the list`,
     };
   });
-}
-
-function crossedRunWarning({ effect, from, to }: CrossedRun): Finding {
-  const common = { code: 'RunMovedAcrossNow', severity: 'warning', path: EXCEPT_PATH } as const;
-  switch (effect) {
-    case 'skipped':
-      return {
-        ...common,
-        what: `the run of ${from} moves to ${to}, which has passed, so this month has no run`,
-        why: 'an edit starts no run for the past',
-        fix: 'start the run with `minutehand run`',
-      };
-    case 'repeated':
-      return {
-        ...common,
-        what: `the past run of ${from} moves to ${to}, so this month has a second run`,
-        why: 'the business days are counted again after an edit of the holidays',
-        // An exclusion with a time of day drops the run. A plain date would be a holiday, and would move it again.
-        fix: `make this edit after ${to}, or also add the freeze \`${to}T00:00..${to}\``,
-      };
-  }
-}
-
-/** Warns if an edit of the holidays moves this month's run across the present. */
-export function holidayEditWarnings(old: Schedule, fresh: Schedule, now: Instant): readonly Finding[] {
-  const before = calendarOf(old);
-  const after = calendarOf(fresh);
-  if (before === undefined || after === undefined || old.suspended || fresh.suspended) return [];
-  return crossedRuns(before, after, now).map(crossedRunWarning);
 }
 
 function isExclusion(text: string): boolean {

@@ -11,7 +11,7 @@ import { type ForecastEntry, openForecastEntry } from '#core/forecast/forecast-e
 import type { Driver, FollowInput } from '#core/kind/driver.ts';
 import { observedMemberNotes } from '#core/kind/group-annotation.ts';
 import { keyFindings } from '#core/kind/key-findings.ts';
-import type { BaseKind, Decision, Finding, OpenContext, Opened, ScheduleKind } from '#core/kind/kind.ts';
+import type { BaseKind, Decision, Finding, Opened, ScheduleKind } from '#core/kind/kind.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
@@ -32,7 +32,7 @@ import { pathText } from '#kubernetes/api/issue.ts';
 import { metadataFindings } from '#kubernetes/api/metadata-findings.ts';
 import type { checkSchema } from '#kubernetes/api/openapi/check-schema.ts';
 import { followerFindings } from './after-findings.ts';
-import { hiddenEntryWarnings, holidayEditWarnings, lostRunWarnings } from './calendar-findings.ts';
+import { hiddenEntryWarnings, lostRunWarnings } from './calendar-findings.ts';
 
 export interface CheckContext extends Pick<TickSettings, 'settings' | 'kinds' | 'forecastKinds' | 'drivers'> {
   /** Includes the kinds and drivers that are turned off. */
@@ -221,21 +221,6 @@ export function checkUpdate(
   const concerned = drivers.filter((driver) => hasDriverObjects([source], [driver]));
   const found = concerned.flatMap((driver) => driver.checkChange(old.object, source.object));
   return found.map((finding) => located(source, finding));
-}
-
-/** Finds the effects of a schedule's edit that neither version shows alone. */
-export function checkScheduleEdit(
-  old: SourcedObject,
-  source: SourcedObject,
-  context: OpenContext & Pick<CheckContext, 'kinds'>,
-): readonly Diagnostic[] {
-  const kind = kindOf(source, context.kinds);
-  if (!kind?.rules.hasCalendars) return [];
-  const before = openSchedule(kind, old, context);
-  const after = openSchedule(kind, source, context);
-  if (before.state !== 'open' || after.state !== 'open') return [];
-  const warnings = holidayEditWarnings(before.schedule, after.schedule, context.now);
-  return warnings.map((finding) => located(source, finding));
 }
 
 function applyFieldValidation(finding: Finding, { fieldValidation }: CheckContext): Finding {

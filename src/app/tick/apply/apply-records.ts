@@ -5,7 +5,7 @@ import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { nextSlotChange } from '#core/decide/next-slot-change.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
-import { isNextSlotChange } from '#core/kind/next-slot-record.ts';
+import { isNextSlotChange, recordedNextSlot } from '#core/kind/next-slot-record.ts';
 import { type AnnotateChange, type ApplyChange, preconditionOf } from '#core/model/change.ts';
 import type { Store, WriteResult } from '#store/port.ts';
 import { type Progress, recordChange, recordWrite, skipIfStopped } from './writes.ts';
@@ -42,7 +42,10 @@ export async function applyNextSlot(
       recordChange(progress, planned, 'unnecessary', 'the status was not written as planned');
     return;
   }
-  if (skipIfStopped(progress, change)) return;
+  // After an upgrade, every handed-over CronJob lacks the record. Without a calendar, it can wait for a later tick.
+  const { object, timing } = entry.schedule;
+  const canWait = timing.calendar === undefined && recordedNextSlot(object) === undefined;
+  if (skipIfStopped(canWait ? { ...progress, stopReason: progress.cleanupStop } : progress, change)) return;
   recordWrite(progress, change, await writeRecord(progress.store, entry.kind, change));
 }
 

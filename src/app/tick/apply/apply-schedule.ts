@@ -38,11 +38,17 @@ function isShortLived({ reconciliation, owner }: Progress, creates: readonly Cre
   });
 }
 
+export interface ScheduleOutcome {
+  readonly verdict: Verdict;
+  /** The last write, which the caller leaves until all runs of the tick have started. */
+  readonly recordNextSlot?: () => Promise<void>;
+}
+
 /** Writes in three rounds: runs, status, and then cleanup and events. Each `yield` waits for the other schedules. */
 export async function* applySchedule(
   progress: Progress,
   schedule: ScheduleChanges,
-): AsyncGenerator<void, Verdict> {
+): AsyncGenerator<void, ScheduleOutcome> {
   const { reconciliation } = progress;
   const stopped = progress.stopReason();
   if (stopped !== undefined) return skip(progress, schedule, 'skipped', stopped);
@@ -53,6 +59,8 @@ export async function* applySchedule(
   const victims = await deleteReplacedRuns(progress, deletesOf(schedule, true));
   const creates = await applyCreates(progress, victims);
   const isUrgent = isShortLived(progress, creates);
+  // A held follower records what it has seen before the next round lets its predecessor's backfill be deleted.
+  if (creates.length === 0) await applyAfterResult(progress, schedule);
   if (!isUrgent) yield;
   const firing: Outcomes = { victims, creates };
   const status = reconciliation.settleWith(schedule, firing)?.status;
@@ -62,18 +70,23 @@ export async function* applySchedule(
   else progress.protectedRuns.set(schedule.uid, protection);
   if (isUrgent) yield;
   // The next round may delete the predecessor's runs that this record describes.
-  await applyAfterResult(progress, schedule);
+  if (creates.length > 0) await applyAfterResult(progress, schedule);
   yield;
   const removals = await applyRemovals(progress);
   const marks = schedule.changes.filter(
     (change): change is AnnotateChange => change.reason === 'LeftoverMark',
   );
   for (const change of marks) await applyAnnotate(progress, change);
-  await applyNextSlot(progress, schedule, recorded ? status : undefined);
   const settlement = reconciliation.settleWith(schedule, { ...firing, removals });
   for (const change of settlement?.events ?? [])
     if (reconciliation.isNewEvent?.(change) !== false) await applyEvent(progress, change);
-  const verdict = settlement?.verdict ?? schedule.verdict;
+  return {
+    verdict: deferredIfStopped(progress, creates, settlement?.verdict ?? schedule.verdict),
+    recordNextSlot: () => applyNextSlot(progress, schedule, recorded ? status : undefined),
+  };
+}
+
+function deferredIfStopped(progress: Progress, creates: readonly CreateOutcome[], verdict: Verdict): Verdict {
   const detail = creates.some(({ state }) => state === 'skipped')
     ? progress.stopReason()?.message
     : undefined;
@@ -127,9 +140,8 @@ function skip(
   { changes, verdict }: ScheduleChanges,
   state: 'skipped' | 'unnecessary',
   reason: Reason,
-): Verdict {
+): ScheduleOutcome {
   for (const change of changes) recordChange(progress, change, state, reason);
-  return changes.some(({ verb }) => verb === 'create')
-    ? { ...verdict, code: 'deferred', detail: reason.message }
-    : verdict;
+  const isDeferred = changes.some(({ verb }) => verb === 'create');
+  return { verdict: isDeferred ? { ...verdict, code: 'deferred', detail: reason.message } : verdict };
 }

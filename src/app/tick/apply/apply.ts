@@ -16,7 +16,13 @@ import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import type { Waitlist } from '#core/reconcile/waitlist.ts';
 import type { Store } from '#store/port.ts';
 import { applyOrder } from './apply-order.ts';
-import { applyRemovals, applySchedule, SCHEDULE_ROUNDS, UNTIL_RECORDED } from './apply-schedule.ts';
+import {
+  applyRemovals,
+  applySchedule,
+  SCHEDULE_ROUNDS,
+  type ScheduleOutcome,
+  UNTIL_RECORDED,
+} from './apply-schedule.ts';
 import type { NamespaceQueue } from './namespace-queue.ts';
 import { markAdmitted, refundUnusedBudget } from './reuse-budget.ts';
 import { type Isolation, withoutIsolation } from './slow-namespaces.ts';
@@ -41,8 +47,11 @@ export interface ApplyOptions {
     | undefined;
   /** Default: every round waits for all namespaces. */
   readonly isolation?: Isolation | undefined;
-  /** Called whenever only slow namespaces are left, and none of them has finished for a while. */
-  readonly onWaiting?: (() => void) | undefined;
+  /**
+   * Starts further runs, which the next-slot records wait for. Called once the other rounds have ended, and whenever only
+   * slow namespaces are left, and none of them has finished for a while.
+   */
+  readonly followUp?: (() => Promise<unknown>) | undefined;
 }
 
 const STOPPED = 'stopped before this change';
@@ -77,6 +86,8 @@ interface ApplyContext {
   /** One list for each owner, so that their order does not depend on the server's speed. */
   readonly diagnostics: readonly Diagnostic[][];
   readonly schedules: AppliedSchedule[];
+  /** The writes of next-slot records that are left. */
+  readonly records: Map<Progress<ScheduleChanges>, ScheduleOutcome['recordNextSlot']>;
   readonly retention: AppliedRetention[];
   readonly works: AppliedOrder[];
 }
@@ -96,23 +107,37 @@ export async function applyChangeSet(
   await applySchedules(context, changeSet.schedules);
   await applyRetention(context, changeSet.retention);
   await applyOrders(context, changeSet.works.filter(hasChanges));
-  await awaitSlowNamespaces(context.queue, options.onWaiting);
+  const finish = (): Promise<void> => followUpAndRecord(context, options);
+  await awaitSlowNamespaces(context.queue, finish);
+  await finish();
+  await context.queue.drain();
   context.schedules.sort((a, b) => compareKeys(a.schedule.key, b.schedule.key));
   context.works.sort((a, b) => compareKeys(a.work.key, b.work.key));
   await applyDeferredDeletes(context);
   return buildReport(context, options);
 }
 
-async function awaitSlowNamespaces(
-  queue: NamespaceQueue,
-  onWaiting: ApplyOptions['onWaiting'],
+/** The next-slot records come last, so that they delay no start. */
+async function followUpAndRecord(
+  { round, records }: ApplyContext,
+  { followUp }: ApplyOptions,
 ): Promise<void> {
+  await followUp?.();
+  const left = new Map(records);
+  records.clear();
+  await round([...left.keys()], async (progress) => left.get(progress)?.());
+}
+
+async function awaitSlowNamespaces(queue: NamespaceQueue, onWaiting: () => Promise<void>): Promise<void> {
+  const begun: Promise<unknown>[] = [];
   let busy = queue.countBusy();
   const timer = setInterval(() => {
-    if (queue.countBusy() === busy) onWaiting?.();
+    // The queue and the last call of `onWaiting` throw the same error again.
+    if (queue.countBusy() === busy) begun.push(onWaiting().catch(() => undefined));
     busy = queue.countBusy();
   }, CATCH_UP_MS);
   await queue.drain().finally(() => clearInterval(timer));
+  await Promise.all(begun);
 }
 
 function hasChanges({ changes }: ScheduleChanges | OrderChanges): boolean {
@@ -174,6 +199,7 @@ function createContext(store: Store, reconciliation: Reconciliation, options: Ap
     },
     diagnostics: lists,
     schedules: [],
+    records: new Map(),
     retention: [],
     works: [],
   };
@@ -260,7 +286,7 @@ async function applyRetention(context: ApplyContext, owners: readonly RetentionC
 }
 
 async function applyScheduleBatch(
-  { round, schedules, waitlist, reportProgress }: ApplyContext,
+  { round, schedules, records, waitlist, reportProgress }: ApplyContext,
   batch: readonly Progress<ScheduleChanges>[],
   isAdmitted = false,
 ): Promise<void> {
@@ -272,8 +298,11 @@ async function applyScheduleBatch(
     if (!result?.done) return;
     open.delete(progress);
     await refundUnusedBudget(progress, waitlist);
-    const applied = isAdmitted ? progress.applied.map(markAdmitted) : progress.applied;
-    schedules.push({ schedule: progress.owner, verdict: result.value, applied });
+    const { owner, applied } = progress;
+    // The list stays the same one, because the record is added to it later.
+    if (isAdmitted) applied.splice(0, applied.length, ...applied.map(markAdmitted));
+    schedules.push({ schedule: owner, verdict: result.value.verdict, applied });
+    records.set(progress, result.value.recordNextSlot);
     reportProgress();
   }
   for (let count = 0; count < SCHEDULE_ROUNDS; count += 1) await round(batch, step);

@@ -41,7 +41,7 @@ function holidayRulesOf(exclusions: readonly Exclusion[]): HolidayRules {
 const rulesByExclusions = new WeakMap<readonly Exclusion[], HolidayRules>();
 
 /** `extended.dates` has the special forms in a line's day of month, such as `B#1` or `LW`. */
-function hasBusinessDay({ fields }: Timing): boolean {
+export function hasBusinessDay({ fields }: Timing): boolean {
   return fields.extended?.dates.some(({ kind }) => kind === 'business-day') === true;
 }
 

@@ -1,10 +1,7 @@
 /**
- * Finds the months in which a monthly run is lost or repeated, so that `validate` and `diff` can warn of it. Two forms
+ * Finds the months in which a monthly run is dropped, so that `validate` and `diff` can warn of it. Two forms
  * of the day of month name such a run: `B#n` is the nth business day, and moves around holidays. `LW` is the last day
  * from Monday to Friday, and does not move.
- *
- * - `lostDates` finds the months whose run an exclusion or a clock change drops.
- * - `crossedRuns` finds the runs that an edit of the holidays moves from the past to the future, or back.
  *
  * A `Timing` is a compiled schedule, and a line is one cron expression of its calendar. An `Instant` is in UTC. Plain
  * numbers for a month, day or minute are in the schedule's time zone, and are counted from 1970.
@@ -12,7 +9,7 @@
 
 import type { ExtendedDay } from '#core/slot/extended-days.ts';
 import { DAY_MINUTES } from '#core/slot/local-time.ts';
-import { countBetween, firstAfter } from '#core/slot/search.ts';
+import { countBetween } from '#core/slot/search.ts';
 import type { Calendar, Timing } from '#core/slot/timing.ts';
 import { firstDayOf, monthOfDay } from '#core/time/civil.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
@@ -34,8 +31,6 @@ type MonthlyKind = Extract<ExtendedDay['kind'], 'business-day' | 'last-workday'>
 
 /** One `B#n` or `LW` of one line, as a calendar of its own. The line `0 6 B#1,B#3 * *` has two. */
 interface MonthlyRun {
-  /** Identifies the run before and after an edit of the holidays, which leaves its line as it is. */
-  readonly id: string;
   readonly timing: Timing & { readonly calendar: Calendar };
 }
 
@@ -47,11 +42,11 @@ function monthlyRuns({ calendar }: Timing, kind: MonthlyKind): readonly MonthlyR
   return calendar.lines.flatMap((line) => {
     // `days` has the plain days of month as bits, and `extended` has the special forms such as `B#1`.
     const monthlyDays = line.fields.extended?.dates.filter((day) => day.kind === kind) ?? [];
-    return monthlyDays.map((day, index) => {
+    return monthlyDays.map((day) => {
       const fields = { ...line.fields, days: 0, extended: { dates: [day], weekdays: [] } };
       const lineOfDay = { ...line, fields };
       const timing = { ...lineOfDay, calendar: { ...calendar, lines: [lineOfDay], patterns: [fields] } };
-      return { id: `${line.resolved} ${index}`, timing };
+      return { timing };
     });
   });
 }
@@ -107,43 +102,4 @@ function lostDays(run: MonthlyRun, now: Instant): readonly number[] {
 export function lostDates(timing: Timing, kind: MonthlyKind, now: Instant): readonly string[] {
   const days = monthlyRuns(timing, kind).flatMap((run) => lostDays(run, now));
   return [...new Set(days.map(dateText))].sort();
-}
-
-/** This month's run of a business day, which an edit of the holidays moves across the present. */
-export interface CrossedRun {
-  readonly effect: 'skipped' | 'repeated';
-  /** The date of the run before the edit, and after it. */
-  readonly from: string;
-  readonly to: string;
-}
-
-/** The first slot of a run in the current month, and its local day. */
-function slotThisMonth({ timing }: MonthlyRun, now: Instant): { slot: Instant; day: number } | undefined {
-  const dayOf = (at: Instant): number => Math.floor(localSeconds(timing, at) / DAY);
-  const monthOf = (at: Instant): number => monthOfDay(dayOf(at));
-  const month = monthOf(now);
-  // The search starts a day early, because the local month can begin before the one in UTC.
-  let slot = firstAfter(timing, instant((firstDayOf(month) - 1) * DAY));
-  while (slot !== undefined && monthOf(slot) < month) slot = firstAfter(timing, slot);
-  if (slot === undefined || monthOf(slot) !== month) return undefined;
-  return { slot, day: dayOf(slot) };
-}
-
-/**
- * Finds the runs that an edit moves across the present. If it is Tuesday noon, a run that moves from Monday to
- * Wednesday is repeated, and one that moves from Wednesday to Monday is skipped.
- */
-export function crossedRuns(old: Timing, fresh: Timing, now: Instant): readonly CrossedRun[] {
-  const oldRuns = monthlyRuns(old, 'business-day');
-  const oldSlots = new Map(oldRuns.map((run) => [run.id, slotThisMonth(run, now)]));
-  return monthlyRuns(fresh, 'business-day').flatMap((run): readonly CrossedRun[] => {
-    const before = oldSlots.get(run.id);
-    const after = slotThisMonth(run, now);
-    if (before === undefined || after === undefined || before.day === after.day) return [];
-    const isPastBeforeEdit = before.slot <= now;
-    const isPastAfterEdit = after.slot <= now;
-    if (isPastBeforeEdit === isPastAfterEdit) return [];
-    const effect = isPastBeforeEdit ? 'repeated' : 'skipped';
-    return [{ effect, from: dateText(before.day), to: dateText(after.day) }];
-  });
 }

@@ -16,7 +16,7 @@ import type { Diff, GuardName, ScheduleDiff, Tripped } from '#review/diff/diff.t
 import { type Acknowledgement, isGuardName, trailersFor } from '#review/diff/guards/acknowledgement.ts';
 import { isAcknowledged, stopsFiring } from '#review/diff/guards/guard.ts';
 import { isLikelyMistake } from '#review/diff/guards/likely-mistakes.ts';
-import { firingSentence } from './firing-sentence.ts';
+import { firingSentence, gapSentence } from './firing-sentence.ts';
 
 /** A schedule or a referent. Referents cannot acknowledge guards with an annotation. */
 type Subject = Pick<ScheduleDiff, 'key' | 'place' | 'changedAt'> &
@@ -59,11 +59,15 @@ function stopText({ later, firings }: ScheduleDiff): string {
 
 function effectsOf(one: ScheduleDiff, trips: TripTest): readonly GuardFinding[] {
   const { merge, neverFires } = one;
-  const { firesNow, cancels, prunes } = merge;
+  const { firesNow, gap, cancels, prunes } = merge;
   const found: GuardFinding[] = [];
   if (firesNow !== undefined) {
     const guard = firesNow.extra && !trips('fires-now', one.key) ? 'extra-run' : 'fires-now';
     found.push({ code: 'FiresOnMerge', guard, what: dueRunText(firesNow) });
+  }
+  if (gap?.mistake !== undefined) {
+    const what = `merging this leaves ${gapSentence(gap)}; ${gap.mistake.fix}`;
+    found.push({ code: 'RunMovedAcrossNow', guard: 'run-gap', what });
   }
   if (cancels.length > 0)
     found.push({ code: 'RunsCancelled', guard: 'cancels', what: `merging this cancels ${named(cancels)}` });

@@ -23,7 +23,7 @@ function toPeak(peak: PeakMinute | undefined): DiffDocument['peaks'][number]['be
   return peak === undefined ? null : { at: formatInstant(peak.at), starts: peak.starts };
 }
 
-function toMerge({ firesNow, ...merge }: ScheduleDiff['merge']): ScheduleDiffDocument['merge'] {
+function toMerge({ firesNow, gap, ...merge }: ScheduleDiff['merge']): ScheduleDiffDocument['merge'] {
   return omitUndefined({
     firesNow:
       firesNow &&
@@ -35,6 +35,14 @@ function toMerge({ firesNow, ...merge }: ScheduleDiff['merge']): ScheduleDiffDoc
         extra: firesNow.extra,
         startsBy: formatIfSet(firesNow.startsBy),
         lapsesAt: formatIfSet(firesNow.lapsesAt),
+      }),
+    gap:
+      gap &&
+      omitUndefined({
+        from: formatInstant(gap.from),
+        to: formatInstant(gap.to),
+        beforeSeconds: gap.beforeSeconds,
+        ...gap.mistake,
       }),
     noLongerFires: formatIfSet(merge.noLongerFires),
     cancels: merge.cancels.map(toKeyDocument),

@@ -18,6 +18,7 @@ import { COVERAGE_CHANGES } from '#review/coverage/changes.ts';
 import { coverageRowShape } from '#review/coverage/coverage-schema.ts';
 import { DELETION_EFFECTS } from '#review/diff/compare/data-loss/deleted-objects.ts';
 import { FIRES_NOW_CAUSES } from '#review/diff/compare/on-merge/fires-now.ts';
+import { GAP_EFFECTS } from '#review/diff/compare/on-merge/run-gap.ts';
 import { GUARD_NAMES, OBJECT_CHANGES, STATUS_BASES, TOTAL_NAMES } from '#review/diff/diff.ts';
 import { OUTCOMES } from '#review/merge/outcomes.ts';
 
@@ -51,8 +52,16 @@ function merge() {
     startsBy: z.optional(time()),
     lapsesAt: z.optional(time()),
   });
+  const gap = z.strictObject({
+    from: time(),
+    to: time(),
+    beforeSeconds: count(),
+    effect: z.optional(z.enum(GAP_EFFECTS)),
+    fix: z.optional(z.string()),
+  });
   return z.strictObject({
     firesNow: z.optional(firesNow),
+    gap: z.optional(gap),
     noLongerFires: z.optional(time()),
     cancels: z.array(objectKey()),
     prunes: z.array(objectKey()),

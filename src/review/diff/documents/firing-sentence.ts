@@ -1,6 +1,8 @@
 import { countWithNoun } from '#core/text/plural.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import { spanText } from '#core/time/span-text.ts';
 import type { Firing } from '#review/diff/compare/firings/firings.ts';
+import type { RunGap } from '#review/diff/compare/on-merge/run-gap.ts';
 import type { ScheduleDiff } from '#review/diff/diff.ts';
 import { nextBeyond } from './next-beyond.ts';
 
@@ -50,4 +52,10 @@ export function firingSentence(one: ScheduleDiff): string | undefined {
     ...(merge.releases === undefined ? [] : [`no longer holds the slot ${formatInstant(merge.releases)}`]),
   ];
   return parts.length === 0 ? undefined : `merging this ${parts.join('; ')}`;
+}
+
+/** Such as `6h between the last run and the next, instead of 1d`. */
+export function gapSentence({ from, to, beforeSeconds, mistake }: RunGap): string {
+  const gap = `${spanText(to - from)} between the last run and the next, instead of ${spanText(beforeSeconds)}`;
+  return mistake?.effect === 'month-without-run' ? `${gap}, so a month has no run` : gap;
 }

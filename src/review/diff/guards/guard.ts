@@ -76,6 +76,7 @@ function unresolvedMatches({ unresolved }: Diff, test: (one: UnresolvedChange) =
 const MATCHES: Readonly<Record<Exclude<GuardName, 'peak'>, (diff: Diff) => readonly Match[]>> = {
   'fires-now': ({ schedules }) => schedules.filter(({ merge }) => merge.firesNow !== undefined),
   'extra-run': ({ schedules }) => schedules.filter(({ merge }) => merge.firesNow?.extra),
+  'run-gap': ({ schedules }) => schedules.filter(({ merge }) => merge.gap?.mistake),
   cancels: ({ schedules }) => schedules.filter(({ merge }) => merge.cancels.length > 0),
   prunes: ({ schedules, referents }) => [
     ...schedules.filter(({ merge }) => merge.prunes.length > 0),

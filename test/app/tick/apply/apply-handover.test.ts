@@ -128,7 +128,8 @@ test('only the first run after a handover is preceded by an empty status write',
   const store = handedOver({ ...KEEPS_HISTORY, concurrency: 'Allow' });
   await tick(store);
   await tick(store, { now: NOW + HOUR });
-  expect(store.writes().map(({ verb }) => verb)).toEqual(['apply', 'create', 'apply', 'create', 'apply']);
+  const run = ['create', 'apply', 'annotate'];
+  expect(store.writes().map(({ verb }) => verb)).toEqual(['apply', ...run, ...run]);
   expect(store.writes()[0].body).toEqual({});
 });
 

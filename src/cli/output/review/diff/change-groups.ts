@@ -28,6 +28,7 @@ const DANGERS: readonly GuardName[] = [
   'likely-mistake',
   'fires-now',
   'extra-run',
+  'run-gap',
   'never-fires',
   'stops',
   'prunes',

@@ -15,7 +15,9 @@ import { objectText } from '#render/text/object-text.ts';
 import type { DayCount, MovedFiring } from '#review/diff/compare/firings/firing-changes.ts';
 import type { Firing } from '#review/diff/compare/firings/firings.ts';
 import type { FiresNow, FiresNowCause } from '#review/diff/compare/on-merge/fires-now.ts';
+import type { RunGap } from '#review/diff/compare/on-merge/run-gap.ts';
 import type { Diff, GuardName, LaterChange, ReferentDiff, ScheduleDiff } from '#review/diff/diff.ts';
+import { gapSentence } from '#review/diff/documents/firing-sentence.ts';
 import { nextBeyond } from '#review/diff/documents/next-beyond.ts';
 import { stopsFiring } from '#review/diff/guards/guard.ts';
 import { isLikelyMistake } from '#review/diff/guards/likely-mistakes.ts';
@@ -111,9 +113,19 @@ function dueRunLines({
     : [line, { label: '', text: `to avoid this run, set ${escapeText(prevention)}` }];
 }
 
+function gapLines(gap: RunGap): EffectLine[] {
+  const line = { label: 'gap', text: gapSentence(gap) };
+  if (gap.mistake === undefined) return [line];
+  return [
+    { ...line, guard: 'run-gap' },
+    { label: '', text: escapeText(gap.mistake.fix) },
+  ];
+}
+
 function mergeLines({ merge, after }: ScheduleDiff): readonly EffectLine[] {
-  const { firesNow, noLongerFires, cancels, prunes, holds, releases } = merge;
+  const { firesNow, gap, noLongerFires, cancels, prunes, holds, releases } = merge;
   const lines = firesNow === undefined ? [] : dueRunLines(firesNow);
+  if (gap !== undefined) lines.push(...gapLines(gap));
   if (noLongerFires !== undefined)
     lines.push({ label: 'not now', text: `slot ${utcText(noLongerFires)} is due but will no longer run` });
   if (cancels.length > 0)

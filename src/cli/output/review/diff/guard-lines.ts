@@ -16,6 +16,7 @@ const FINDINGS: Readonly<
   ...DATA_FINDINGS,
   'fires-now': ['schedule has a run due on merge', 'schedules have a run due on merge'],
   'extra-run': ['schedule gets an extra run', 'schedules get an extra run'],
+  'run-gap': ['schedule doubles or drops a run', 'schedules double or drop a run'],
   cancels: ['schedule has its unfinished runs cancelled', 'schedules have their unfinished runs cancelled'],
   prunes: ['schedule or policy deletes finished runs', 'schedules or policies delete finished runs'],
   invalid: ['manifest is invalid', 'manifests are invalid'],

@@ -10,10 +10,12 @@ import { isFinished } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { forecastCatchUp } from './catch-up.ts';
 import { type FiresNow, type FiresNowCause, firesNowOf } from './fires-now.ts';
+import { editOf, isStandIn, type RunGap, runGapOf } from './run-gap.ts';
 
 /** The effects of the change on the first tick after the merge. */
 export interface MergeEffects {
   readonly firesNow?: FiresNow;
+  readonly gap?: RunGap;
   /** A due slot that no longer runs. */
   readonly noLongerFires?: Instant;
   /** Unfinished runs that are replaced, or deleted with their schedule. */
@@ -84,6 +86,7 @@ function firesNow(
   before: DiffedSchedule | undefined,
   after: DiffedSchedule,
   now: Instant,
+  replacesNext: boolean,
 ): FiresNow | undefined {
   const old = before?.entry;
   if (after.entry && !after.entry.decision && !old?.decision) return forecastCatchUp(old, after.entry, now);
@@ -103,7 +106,7 @@ function firesNow(
   return firesNowOf(
     { slot, lateSeconds, cause: causeOf(before, after), runs },
     {
-      isAdditional: before !== undefined && isIdle(verdictOn(before)),
+      isAdditional: before !== undefined && isIdle(verdictOn(before)) && !replacesNext,
       timer: isEdited && after.changes.verdict.code === 'observed' ? kind?.rules.otherWriterTimer : undefined,
       oldNext: nextSlotOfVerdict(before?.changes.verdict),
       newNext: nextSlotOfVerdict(after.changes.verdict),
@@ -142,8 +145,12 @@ export function mergeEffects(
   const going = (isDone: boolean): readonly ObjectKey[] =>
     isGone ? garbageCollectedRuns(before, isDone) : [];
   const [heldBefore, heldAfter] = [heldSlot(before), heldSlot(after)];
+  const [base, head] = [asDecidedEntry(before?.entry), asDecidedEntry(after?.entry)];
+  const edit =
+    base && head && after?.changes.verdict.code !== 'observed' ? editOf(base, head, now) : undefined;
   return omitUndefined({
-    firesNow: after && firesNow(before, after, now),
+    firesNow: after && firesNow(before, after, now, edit !== undefined && isStandIn(edit)),
+    gap: edit && runGapOf(edit),
     noLongerFires: stoppedSlot(before, after),
     cancels: [...without(deletesOf(after, true), deletesOf(before, true)), ...going(false)],
     prunes: [...without(pruned(after), pruned(before)), ...going(true)],

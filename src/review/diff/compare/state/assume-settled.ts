@@ -20,7 +20,7 @@ export interface AssumedState {
   readonly status?: JsonObject;
   /** RFC 3339. Used if the manifest has none. */
   readonly creationTimestamp?: string;
-  /** The record that ticks keep for the base's calendar. */
+  /** The record that ticks keep for the base. */
   readonly nextSlot?: string | undefined;
 }
 
@@ -66,7 +66,7 @@ function assumedOf(
   }
   const isMissed = missesSlots(entry, settings);
   const slot = settledSlot(timing, isMissed, now);
-  const nextSlot = timing.calendar && nextSlotRecord(withoutLowerBound(timing), slot ?? now);
+  const nextSlot = keepsNextSlot(entry) ? nextSlotRecord(withoutLowerBound(timing), slot ?? now) : undefined;
   if (slot === undefined) return nextSlot === undefined ? undefined : { nextSlot };
   // Ignore the planned status if a slot was missed, because a recorded suspension would skip that slot.
   const written = isMissed ? undefined : changes.changes.find((change) => change.verb === 'apply');

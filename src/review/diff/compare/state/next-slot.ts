@@ -1,7 +1,7 @@
 /**
  * Carries the live next-slot record into the objects that `diff` compares. The record is the annotation in which ticks
- * store the first slot that a schedule has yet to handle. It is not in Git, but it decides whether an edit of a
- * calendar starts a run.
+ * store the first slot that a schedule has yet to handle. It is not in Git, but it decides whether an edit starts
+ * a run.
  */
 
 import { CRON_ANNOTATION, EXCEPT_ANNOTATION, NEXT_SLOT_ANNOTATION } from '#core/object/annotations.ts';
