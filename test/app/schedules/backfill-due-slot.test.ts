@@ -49,7 +49,7 @@ test.each([
     const [job] = cluster.jobs;
     expect(cluster.cleanupOf(job)).toEqual({ ttl: undefined, isControlled: false });
 
-    await cluster.tick('01:20');
+    await cluster.tick('01:11');
     expect(cluster.cleanupOf(job)).toEqual({ ttl: fields.ttlSeconds, isControlled: true });
   },
 );
@@ -82,7 +82,7 @@ test.each([
     await cluster.backfill(slot);
     const job = cluster.jobs.at(-1);
     expect(isUnrecorded(job)).toBe(isKept);
-    await cluster.tick('01:11');
+    await cluster.tick('01:20');
     expect(cluster.cleanupOf(job)).toEqual({ ttl: fields.ttlSeconds, isControlled: true });
   },
 );
