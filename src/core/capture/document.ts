@@ -182,15 +182,21 @@ export interface RedactedCapture {
   readonly masked: number;
 }
 
+export interface SecretRules {
+  /** Finds the passwords that have neither the name nor the form of a secret. */
+  readonly passwordsIn: (object: KubeObject) => readonly string[];
+  /** Whether the object's variables and commands are left out. */
+  readonly isUsersJob: (object: KubeObject) => boolean;
+}
+
 /**
  * Serialises a capture with secrets redacted and unused data removed.
  * @param owners the `typeId`s of objects that get events
- * @param passwordsIn finds the passwords that have neither the name nor the form of a secret
  */
 export function toCaptureDocument(
   capture: Capture,
   owners: ReadonlySet<string>,
-  passwordsIn: (object: KubeObject) => readonly string[] = () => [],
+  { passwordsIn, isUsersJob }: SecretRules,
 ): RedactedCapture {
   const { program, now, origin, config, findings, failedReads, found, labelled } = capture;
   const lists = dropUnrelatedEvents(capture.lists, owners);
@@ -198,7 +204,7 @@ export function toCaptureDocument(
     ...[...lists, ...labelled].flatMap(({ listing }) => objectsOf(listing)),
     ...found.flatMap(({ answer }) => (answer.state === 'found' ? [answer.object] : [])),
   ];
-  const redactor = newRedactor(objects, objects.flatMap(passwordsIn));
+  const redactor = newRedactor(objects, objects.flatMap(passwordsIn), isUsersJob);
   const redactAll = (diagnostics: readonly Diagnostic[]) => diagnostics.map(redactor.diagnostic);
   const document: CaptureDocument = {
     kind: CAPTURE_KIND,

@@ -3,6 +3,7 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject, Metadata } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
+import { withoutInputs } from './without-inputs.ts';
 
 /** Redacts secrets. Use one instance per capture, so that equal values stay equal. */
 export interface Redactor {
@@ -88,8 +89,13 @@ function wordPattern(passwords: readonly string[]): RegExp | undefined {
 /**
  * @param objects all captured objects; their names and references are not treated as secrets
  * @param passwords values that are masked wherever they appear, unless they are also a name
+ * @param isUsersJob selects the objects whose variables and commands are left out
  */
-export function newRedactor(objects: readonly KubeObject[], passwords: readonly string[] = []): Redactor {
+export function newRedactor(
+  objects: readonly KubeObject[],
+  passwords: readonly string[] = [],
+  isUsersJob: (object: KubeObject) => boolean = () => false,
+): Redactor {
   const names = new Set<string>();
   for (const object of objects) collectNames(object, names, (member) => NAME_MEMBER.test(member));
   const mask = newMask({
@@ -100,7 +106,10 @@ export function newRedactor(objects: readonly KubeObject[], passwords: readonly 
   });
   const text = (value: string): string => maskText(value, mask);
   return {
-    object: (object) => redactObject(object, mask),
+    object(object) {
+      const redacted = redactObject(object, mask);
+      return isUsersJob(object) ? (withoutInputs(redacted as JsonObject) as KubeObject) : redacted;
+    },
     diagnostic: ({ what, why, fix, ...rest }) => ({
       ...rest,
       what: text(what),

@@ -15,12 +15,15 @@ import { decideTick, evaluate, resultStatusOfReads, wholeChangeSet } from '#app/
 import { literalPasswords } from '#backups/database/workload-login.ts';
 import type { Capture } from '#core/capture/capture.ts';
 import { type CaptureDocument, type RedactedCapture, toCaptureDocument } from '#core/capture/document.ts';
+import { withoutInputs } from '#core/capture/without-inputs.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
 import { typeId } from '#core/model/observed.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
-import type { JsonObject } from '#core/object/object.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { plural } from '#core/text/plural.ts';
+import { startsTicks } from '#kubernetes/api/tick-cron-job.ts';
+import { MODE_LABEL } from '#kubernetes/pods/strategy-pod.ts';
 import { omit } from '#review/repository/fields/copies.ts';
 import { recordingStore } from '#store/recording-store.ts';
 import { diagnosticsIn, type Extras, type Narrowing, narrowCapture } from './narrow.ts';
@@ -29,6 +32,20 @@ export type CaptureResult = UseCaseResult<CaptureDocument>;
 
 const INEXACT =
   'this capture gives a different plan than its source, because a masked value or an omitted object affects the result';
+
+/** Decisions read the variables and commands of Minutehand's own ticks and backups. */
+function isUsersJob(object: KubeObject): boolean {
+  const { kind, metadata } = object;
+  const isPodOfJob = kind === 'Pod' && metadata.ownerReferences?.some((owner) => owner.kind === 'Job');
+  const isOwn = startsTicks(object) || metadata.labels?.[MODE_LABEL] !== undefined;
+  return (kind === 'CronJob' || kind === 'Job' || isPodOfJob === true) && !isOwn;
+}
+
+/** Values that are left out also shift the numbers of the masks. */
+function comparable(changeSet: ChangeSet): string {
+  const document = toChangeSetDocument(changeSet) as unknown as JsonObject;
+  return canonicalJson(withoutInputs(document)).replace(/\(masked \d+\)/g, '(masked)');
+}
 
 /** Whether planning from the document gives the same change set. Masking a value can change it. */
 async function replaysTo(ports: Ports, document: CaptureDocument, expected: ChangeSet): Promise<boolean> {
@@ -42,10 +59,7 @@ async function replaysTo(ports: Ports, document: CaptureDocument, expected: Chan
   const { capture, config, store, input } = replayCapture(read, file);
   const settings = await readSettings(ports, {}, capture.origin, config);
   const tick = await decideTick(store, { ...settings, selection: selectionOf({}, config), now: capture.now });
-  return (
-    canonicalJson(toChangeSetDocument(wholeChangeSet(tick, input))) ===
-    canonicalJson(toChangeSetDocument(expected))
-  );
+  return comparable(wholeChangeSet(tick, input)) === comparable(expected);
 }
 
 /** What a capture of some namespaces adds, in the order in which it is tried, until the capture replays. */
@@ -112,7 +126,10 @@ export async function capture(call: Call): Promise<CaptureResult> {
     };
     const eventOwners = [...kinds.map((kind) => kind.resource), ...drivers.flatMap(({ orders }) => orders)];
     const serializeAndReplay: Serializer = async (one, expected) => {
-      const redacted = toCaptureDocument(one, new Set(eventOwners.map(typeId)), literalPasswords);
+      const redacted = toCaptureDocument(one, new Set(eventOwners.map(typeId)), {
+        passwordsIn: literalPasswords,
+        isUsersJob,
+      });
       return { ...redacted, isExact: await replaysTo(ports, redacted.document, expected) };
     };
     const { namespaces } = session.selection;
@@ -121,7 +138,8 @@ export async function capture(call: Call): Promise<CaptureResult> {
       : await serializeAndReplay(recording, evaluation.changeSet);
     if (extras?.queue) notices.push(notice(HAS_QUEUE));
     const values = masked === 0 ? 'no secrets detected' : `${plural(masked, 'value')} masked`;
-    const advice = 'the file still contains names, labels, images and commands, so review it before sharing';
+    const advice =
+      'the file still contains names, labels, annotations and images, so review it before sharing';
     notices.push(notice(`${values}; ${advice}`));
     if (!isExact) notices.push(notice(INEXACT, 'warning'));
     return {

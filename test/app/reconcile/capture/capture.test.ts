@@ -197,43 +197,54 @@ describe('--from', () => {
 });
 
 describe('secrets in a capture', () => {
-  const env = [
-    { name: 'PGPASSWORD', value: 'hunter2' },
-    { name: 'MODE', value: 'verbose' },
-    { name: 'REGISTRY_TOKEN', value: '{"auth":"zebra"}' },
-  ];
-  const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': '{"x":"y"}' };
-
-  function secretive(name: string, password: string): ReturnType<typeof cronJob> {
-    const container = {
-      name: 'main',
-      image: 'a:1',
-      env: env.map((one, index) => (index === 0 ? { ...one, value: password } : one)),
-    };
-    const template = { spec: { restartPolicy: 'Never', containers: [container] } };
-    return cronJob(name, { metadata: { annotations }, spec: { jobTemplate: { spec: { template } } } });
-  }
-
   test('are masked and counted, and equal values get the same mask', async () => {
+    const annotated = (name, password) => cronJob(name, { metadata: { annotations: { password } } });
     const cwd = await temporaryFolder({
-      'in/a.json': list(secretive('a', 'hunter2'), secretive('b', 'hunter2'), secretive('c', 'other')),
+      'in/a.json': list(annotated('a', 'hunter2'), annotated('b', 'hunter2'), annotated('c', 'other')),
     });
     const { code, stdout, stderr } = await runMinutehand(['capture', ...SOURCE], { cwd });
     expect(code).toBe(0);
-    expect(stdout).not.toMatch(/hunter2|other|zebra/);
-    expect(stdout.match(/^ +value: .*/gm)?.map((line) => line.trim())).toEqual([
-      'value: eyJmasked-1.x.x',
-      'value: verbose',
-      'value: eyJmasked-2.x.x',
-      'value: eyJmasked-1.x.x',
-      'value: verbose',
-      'value: eyJmasked-2.x.x',
-      'value: eyJmasked-3.x.x',
-      'value: verbose',
-      'value: eyJmasked-2.x.x',
-    ]);
-    expect(stdout).toContain('last-applied-configuration: "(left out)"');
-    expect(stderr).toMatch(/^note: 3 values masked; .* review it before sharing\n$/);
+    expect(stdout.match(/(?<=^ +password: ).*/gm)).toEqual([1, 1, 2].map((one) => `eyJmasked-${one}.x.x`));
+    expect(stderr).toMatch(/^note: 2 values masked; .* review it before sharing\n$/);
+  });
+
+  const pod = {
+    restartPolicy: 'Never',
+    initContainers: [{ name: 'first', image: 'a:1', command: ['sh', '-c', 'login canary1'] }],
+    containers: [
+      {
+        name: 'main',
+        image: 'a:1',
+        args: ['sqlcmd', '-P', 'canary2', 'https://status.example/api/push/canary3'],
+        env: ['DB_PW', 'DB_PASSWORD', 'SMTP_KEY'].map((name) => ({ name, value: `canary-${name}` })),
+        lifecycle: { preStop: { exec: { command: ['logout', 'canary4'] } } },
+      },
+    ],
+  };
+  const withPod = (spec, metadata = {}) =>
+    cronJob('mail', { metadata, spec: { jobTemplate: { spec: { template: { spec } } } } });
+  const withContainer = (fields) =>
+    withPod({ ...pod, containers: [{ name: 'main', image: 'a:1', ...fields }] });
+  const copies = {
+    'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(withPod(pod)),
+    'kapp.k14s.io/original': JSON.stringify(withPod(pod)),
+  };
+  const managed = { template: { spec: pod }, managedBy: 'minutehand.dev/job' };
+
+  test.each([
+    ['a due CronJob', withPod(pod)],
+    ["a deployment tool's copy", withPod(pod, { annotations: copies })],
+    ['a Job', { ...job('mail-1', 'mail', {}), spec: managed }],
+    ['a value that is a number', withContainer({ env: [{ name: 'PIN', value: 424242 }] })],
+    ['a command that is one string', withContainer({ command: 'login canary' })],
+    ['variables that are a mapping', withContainer({ env: { DB_PW: 'canary' } })],
+    ['variables that are strings', withContainer({ env: ['DB_PW=canary'] })],
+  ])('the variables and commands of %s are left out, and the capture replays', async (_, object) => {
+    const cwd = await temporaryFolder({ 'in/a.json': list(object) });
+    const { code, stdout, stderr } = await runMinutehand(['capture', ...SOURCE], { cwd });
+    expect(stdout).toContain('a:1');
+    expect(stdout).not.toMatch(/canary|424242|sqlcmd|login/);
+    expect([code, stderr]).toEqual([0, expect.not.stringContaining('warning')]);
   });
 
   test('cause a warning and exit 3 if masking them changes the plan', async () => {
