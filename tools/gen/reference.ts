@@ -106,12 +106,12 @@ ${commands.map(([name, { brief }]) => `| [\`${name}\`](#${name}) | ${brief} |`).
 
 ## Times
 
-A \`TIME\` is a date (\`2026-11-29\`, at midnight), a date and time (\`'2026-11-29 03:00'\`), RFC 3339, or a time as reports print it.
+A \`TIME\` is a date (\`2026-11-29\`, at midnight), a date and time (\`'2026-11-29 03:00'\`), RFC 3339, or a time as reports, PostgreSQL or Git print it.
 It can end with an offset or a zone such as \`Europe/Berlin\`. The default zone is that of \`--timezone\`, or else UTC.
 \`'2h ago'\` and \`'in 2h'\` count from \`--now\` or the current time. \`--before\`, \`--start\` and the range of \`backfill\` read \`2h\` as \`'2h ago'\`.
 For every form but RFC 3339, a note on standard error states the time that was understood.
 
-A \`DURATION\` has the units \`s\`, \`m\` or \`min\`, \`h\`, \`d\` and \`w\`, as in \`90min\`, \`1.5h\` or \`1h30m\`. A bare number means seconds.
+A \`DURATION\` has the units \`s\`, \`m\` or \`min\`, \`h\`, \`d\` and \`w\`, as in \`90min\`, \`1.5h\` or \`1h30m\`. Only \`0\` needs no unit.
 
 ## Shared flags
 

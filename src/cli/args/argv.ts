@@ -74,6 +74,17 @@ export function commandFirst(argv: readonly string[]): readonly string[] {
   return command === 'help' ? [...argv.slice(at + 1), '--help'] : [command, ...argv.toSpliced(at, 1)];
 }
 
+/** Whether the word has the value of a flag that takes a list with commas. */
+function isList(
+  word: string,
+  previous: string | undefined,
+  flags: Readonly<Record<string, FlagParameter>>,
+): boolean {
+  const [, name = ''] = /^--([\w-]+)=/.exec(word) ?? /^--([\w-]+)$/.exec(previous ?? '') ?? [];
+  const flag = flags[name];
+  return flag !== undefined && 'variadic' in flag && flag.variadic === ',';
+}
+
 /** Replaces other spellings of a command's flags and their values. */
 export function withOwnSpelling(
   argv: readonly string[],
@@ -83,12 +94,13 @@ export function withOwnSpelling(
   const { output } = flags;
   const wide = output?.kind === 'enum' && output.values.includes('wide') ? 'wide' : 'text';
   const end = argv.includes('--') ? argv.indexOf('--') : argv.length;
-  return argv.map((word, at) => {
-    if (at >= end) return word;
+  const words = argv.slice(0, end).map((word, at) => {
+    if (isList(word, argv[at - 1], flags)) return word.replace(/\s*([,=]|^|$)\s*/g, '$1');
     const isWide = word === '--output=wide' || (word === 'wide' && argv[at - 1] === '--output');
     if (isWide) return word.replace('wide', wide);
     const isBareWait = word === '--wait' && /^--|^[a-z]/i.test(argv[at + 1] ?? '--');
     if ('wait' in flags && (isBareWait || word === '--wait=true')) return `--wait=${DEFAULT_WAIT}`;
     return period ? word.replace(/^--(for|window)(?==|$)/, `--${period}`) : word;
   });
+  return [...words, ...argv.slice(end)];
 }

@@ -19,7 +19,7 @@ function readCode(text: string): SimulatedPodExit {
 }
 
 function readEnd(text: string): ConfiguredPodResult {
-  const [duration = '', code, ...more] = text.split(':');
+  const [duration = '', code, ...more] = text.trim().split(':');
   if (more.length > 0) throw new Error(`has an invalid result "${text}": use DURATION:CODE, such as 30s:42`);
   return { seconds: readDuration(duration), end: code === undefined ? { exitCode: 0 } : readCode(code) };
 }
@@ -27,7 +27,7 @@ function readEnd(text: string): ConfiguredPodResult {
 function readIndexes(text: string): readonly IndexRange[] {
   return text.split(',').map((part) => {
     const isName = /[a-z]/i.test(part);
-    const [, low = '', high = low] = /^(\d{1,9})(?:-(\d{1,9}))?$/.exec(part) ?? [];
+    const [, low = '', high = low] = /^(\d{1,9})(?:-(\d{1,9}))?$/.exec(part.trim()) ?? [];
     if (low === '' || Number(high) < Number(low))
       throw new Error(
         `has invalid indexes "${text}": use a form such as 2, 0-3 or 0-3,7${isName ? '; do not include a namespace' : ''}`,

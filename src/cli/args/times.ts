@@ -6,7 +6,7 @@ import { lazy } from '#core/object/lazy.ts';
 import { shellQuote } from '#core/text/shell-quote.ts';
 import { DURATION_FORM } from '#core/time/duration.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
-import { looksLikeDate, readTime } from '#core/time/written-time.ts';
+import { looksLikeDate, readRangeEnd, readTime } from '#core/time/written-time.ts';
 import { openZone, type Zone } from '#core/time/zone.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { momentText } from '#render/text/moment-text.ts';
@@ -47,6 +47,15 @@ export function readPastTime(text: string): GivenTime {
   if (span === undefined || (ahead && ago)) return new GivenTime(text, readAbsolute(text));
   const seconds = readDuration(span);
   return new GivenTime(text, (now) => instant(ahead ? now() + seconds : now() - seconds));
+}
+
+/** A date includes its day, as far as that has passed. */
+export function readPastRangeEnd(text: string): GivenTime {
+  const time = readPastTime(text);
+  if (!looksLikeDate(text)) return time;
+  return new GivenTime(text, (now, zone) =>
+    instant(Math.max(time.resolve(now, zone), Math.min(readRangeEnd(text, zone), now()))),
+  );
 }
 
 /** For a time that is as likely to be in the future as in the past. */

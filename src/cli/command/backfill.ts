@@ -3,7 +3,7 @@ import { DEFAULT_WAIT } from '#cli/args/argv.ts';
 import { budgetFlags, optionalFlag, switchFlag, waitFlag, writeFlags } from '#cli/args/flags.ts';
 import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf, toDate, withDefaultState } from '#cli/args/options.ts';
-import { readPastTime } from '#cli/args/times.ts';
+import { readPastRangeEnd, readPastTime } from '#cli/args/times.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import { presentResult } from '#cli/output/present.ts';
 import { backfillResultText, continuationText } from '#cli/output/schedules/backfill-text.ts';
@@ -15,7 +15,11 @@ const FLAGS = {
     placeholder: 'TIME',
     brief: 'Start of the range, inclusive, such as 2026-11-29 or 2h',
   },
-  to: optionalFlag(readPastTime, 'TIME', 'End of the range, inclusive (default: now)'),
+  to: optionalFlag(
+    readPastRangeEnd,
+    'TIME',
+    'End of the range, inclusive; a date includes its day (default: now)',
+  ),
   'max-creates': {
     ...budgetFlags['max-creates'],
     brief: 'Maximum runs to create, oldest slots first (default: 10, or no limit with --wait)',

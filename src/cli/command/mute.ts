@@ -11,14 +11,6 @@ import { muteText } from '#cli/output/schedules/mute-text.ts';
 import { dryRunText } from '#cli/output/schedules/suspension-text.ts';
 import { SCHEDULE_ARGUMENTS, SELECT_ALL_FLAGS, SUSPENSION_EXIT_CODES, subjectsOf } from '#cli/suspension.ts';
 
-/** A bare number would mean seconds, and end the mute before anyone notices. */
-function readMuteTime(text: string): number {
-  const seconds = readDuration(text);
-  if (seconds > 0 && /^\s*\d+\s*$/.test(text))
-    throw new Error(`has no unit: use ${text}m, ${text}h or ${text}d`);
-  return seconds;
-}
-
 export const command = defineCommand({
   brief: 'Silence the alerts of schedules for some time',
   description: `Sets the annotation minutehand.dev/mute to the end of the given time. The next tick ends the
@@ -43,7 +35,7 @@ You need permission to patch the schedule. With -f, a schedule that has a manife
     3: 'a schedule was not changed, for example because the API server rejected it',
   },
   flags: {
-    for: optionalFlag(readMuteTime, 'DURATION', 'How long the mute lasts, such as 2h or 3d; 0 ends it'),
+    for: optionalFlag(readDuration, 'DURATION', 'How long the mute lasts, such as 2h or 3d; 0 ends it'),
     until: optionalFlag(readAnyTime, 'TIME', 'The end of the mute, such as 2027-03-01T03:00:00Z'),
     ...SELECT_ALL_FLAGS,
   },

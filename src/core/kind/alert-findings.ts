@@ -1,28 +1,28 @@
 /** Checks the annotations that tune health and alerts. */
 
-import { ALERT_AFTER_ANNOTATION, MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
+import {
+  ALERT_AFTER_ANNOTATION,
+  MAX_BACKUP_GAP_ANNOTATION,
+  MAX_DURATION_ANNOTATION,
+} from '#core/object/annotations.ts';
 import { MUTE_ANNOTATION, mutedUntil } from '#core/object/mute.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { MAX_SUCCESS_GAP_ANNOTATION } from '#core/object/success-gap.ts';
-import { plural } from '#core/text/plural.ts';
-import { parseDuration } from '#core/time/duration.ts';
+import { parseDuration, unitAdvice } from '#core/time/duration.ts';
 import { TIME_EXAMPLES } from '#core/time/written-time.ts';
 import type { Finding } from './kind.ts';
 
-type Problem = Pick<Finding, 'what' | 'fix'>;
+type Problem = Pick<Finding, 'what' | 'fix'> & Partial<Pick<Finding, 'code'>>;
 type Check = (value: string, key: string) => Problem | undefined;
 
 function duration(examples: string, least: number): Check {
   return (value, key) => {
-    const seconds = parseDuration(value);
-    const fix = `use a value such as ${examples}`;
-    if (seconds === undefined || seconds < least)
-      return { what: `the annotation ${key} is not a duration, so it has no effect`, fix };
-    if (seconds === 0 || !/^\s*\d+\s*$/.test(value)) return undefined;
-    return {
-      what: `the annotation ${key} has no unit, so it means ${plural(seconds, 'second')}`,
-      fix: `add a unit, as in ${seconds}m or ${seconds}s`,
-    };
+    if ((parseDuration(value) ?? -1) >= least) return undefined;
+    const fix = unitAdvice(value);
+    if (fix)
+      return { code: 'MissingUnit', what: `the annotation ${key} has no unit, so it has no effect`, fix };
+    const what = `the annotation ${key} is not a duration, so it has no effect`;
+    return { what, fix: `use a value such as ${examples}` };
   };
 }
 
@@ -38,10 +38,11 @@ const CHECKS: Readonly<Record<string, Check>> = {
   [MAX_DURATION_ANNOTATION]: duration('90m or 36h', 1),
   [ALERT_AFTER_ANNOTATION]: duration('0s, 2h or 3d', 0),
   [MAX_SUCCESS_GAP_ANNOTATION]: duration('90m or 26h', 1),
+  [MAX_BACKUP_GAP_ANNOTATION]: duration('90m or 26h', 1),
   [MUTE_ANNOTATION]: mute,
 };
 
-/** Warns about values that have no effect, or probably not the intended one. They never stop a Plan's deletions. */
+/** Warns about values that have no effect. They never stop a Plan's deletions. */
 export function alertValueFindings({ annotations = {} }: KubeObject['metadata']): Finding[] {
   return Object.entries(CHECKS).flatMap(([key, check]) => {
     const value = annotations[key];

@@ -29,6 +29,7 @@ export const DIAGNOSTIC_HELP = {
   ImpreciseNumber: 'A number cannot be represented exactly.',
   InvalidMetadata: 'The metadata of an object breaks the rules of the Kubernetes API.',
   InvalidField: 'A field has an invalid value.',
+  MissingUnit: 'A duration has no unit, so ticks use the default.',
   UnknownField: 'A field is unknown and has no effect.',
   UnknownKey:
     'A minutehand.dev annotation or label is unknown or misplaced. It can stop a handed-over CronJob, and stops the deletions of a Plan.',

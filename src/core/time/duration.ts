@@ -9,19 +9,26 @@ const PART = /([0-9]+(?:\.[0-9]+)?) ?(min|[wdhms])/g;
 /** A duration with units, as the source of a pattern without anchors. */
 export const DURATION_FORM = `${PART.source}( ?${PART.source})*`;
 /** The pattern of what `parseDuration` reads, which the schemas publish. */
-export const DURATION_PATTERN = `^\\s*([0-9]+|${DURATION_FORM})\\s*$`;
+export const DURATION_PATTERN = `^\\s*(0|${DURATION_FORM})\\s*$`;
 const DURATION = new RegExp(DURATION_PATTERN);
 
 /**
  * Parses a duration in Minutehand's flags, settings and annotations: `1h30m`, `1.5h`, `90min`, `8d`, a span as reports
- * print it (`5 h 12 min`), or a bare number of seconds.
- * @returns whole seconds, or undefined for `ms`, signs and values over 292 years
+ * print it (`5 h 12 min`), or 0.
+ * @returns whole seconds, or undefined for other numbers without a unit, `ms`, signs and values over 292 years
  */
 export function parseDuration(text: string): number | undefined {
   if (!DURATION.test(text)) return undefined;
-  let seconds = Number(text) || 0;
+  let seconds = 0;
   for (const [, count, unit = ''] of text.matchAll(PART)) seconds += Number(count) * (UNITS[unit] ?? 0);
   return withinReach(Math.round(seconds));
+}
+
+/** If the value is a number that needs a unit, says which ones it can have. */
+export function unitAdvice(value: unknown): string | undefined {
+  const count = typeof value === 'string' || typeof value === 'number' ? String(value).trim() : '';
+  if (count === '0' || !/^\d{1,12}(\.\d{1,12})?$/.test(count)) return undefined;
+  return `use ${count}m, ${count}h or ${count}d, or ${count}s for seconds`;
 }
 
 function withinReach(seconds: number): number | undefined {
@@ -87,5 +94,5 @@ function fractionOf(digits: string, scale: bigint): bigint {
 export function parseJitter(text: string): number | undefined {
   const trimmed = text.trim();
   if (trimmed.startsWith('-')) return undefined;
-  return /^\d+$/.test(trimmed) ? parseDuration(trimmed) : parseGoDuration(trimmed);
+  return /^\d+$/.test(trimmed) ? withinReach(Number(trimmed)) : parseGoDuration(trimmed);
 }

@@ -56,7 +56,7 @@ function causeOf({ reason, message, freeze, activeRun }: Health, next: Instant |
 function findInvalidGap({ metadata }: KubeObject): Diagnosis | undefined {
   const isInvalid =
     metadata.annotations?.[MAX_SUCCESS_GAP_ANNOTATION] !== undefined && !maxSuccessGapOf(metadata);
-  const message = `${MAX_SUCCESS_GAP_ANNOTATION} is not a duration, so its guarantee is off; use a value such as 26h`;
+  const message = `${MAX_SUCCESS_GAP_ANNOTATION} is not a duration, so its guarantee is off; use a number with a unit, such as 26h`;
   return isInvalid ? { reason: 'Misconfigured', message } : undefined;
 }
 

@@ -25,7 +25,7 @@ export function backupSettings({ metadata }: KubeObject, owner: KubeObject | und
   const [, namespace = metadata.namespace ?? '', name] =
     /^cronjob\/(?:([\w-]+)\/)?([\w.-]+)$/i.exec(backup ?? '') ?? [];
   const isExempt = backup === 'exempt';
-  const maxGapSeconds = (gap !== undefined && /\D/.test(gap.trim()) && parseDuration(gap)) || undefined;
+  const maxGapSeconds = (gap !== undefined && parseDuration(gap)) || undefined;
   const problems = [
     backup !== undefined &&
       !isExempt &&
@@ -33,7 +33,7 @@ export function backupSettings({ metadata }: KubeObject, owner: KubeObject | und
       invalid(BACKUP_ANNOTATION, backup, 'exempt, cronjob/NAME or cronjob/NAMESPACE/NAME'),
     gap !== undefined &&
       maxGapSeconds === undefined &&
-      invalid(MAX_BACKUP_GAP_ANNOTATION, gap, 'a duration such as 90m or 26h'),
+      invalid(MAX_BACKUP_GAP_ANNOTATION, gap, 'a duration with a unit, such as 90m or 26h'),
   ];
   return {
     isExempt,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readAnyTime, readPastTime, resolveTimes } from '#cli/args/times.ts';
+import { readAnyTime, readPastRangeEnd, readPastTime, resolveTimes } from '#cli/args/times.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
@@ -17,6 +17,14 @@ test.each([
   ['2027-03-28 2:30 Europe/Berlin', '2027-03-28T01:30Z'],
   ['2027-03-28 12:00 Europe/Berlin', '2027-03-28T10:00Z'],
   ['2027-10-31 02:30 Europe/Berlin', '2027-10-31T00:30Z'],
+  ['2027-03-09 14:03:00.123456+01', '2027-03-09T13:03Z'],
+  ['2027-03-09 14:03:00-03', '2027-03-09T17:03Z'],
+  ['2027-03-09 14:03:00+05:30', '2027-03-09T08:33Z'],
+  ['2027-03-09 14:03:00 +0100', '2027-03-09T13:03Z'],
+  ['Tue Mar 9 14:03:00 2027 -0330', '2027-03-09T17:33Z'],
+  ['Tue, 9 Mar 2027 14:03:00 +0100', '2027-03-09T13:03Z'],
+  ['Tue Mar  9 14:03:00 UTC 2027', '2027-03-09T14:03Z'],
+  ['2027-03-09 14:03 America/Lima', '2027-03-09T19:03Z'],
   ['1d2h', '2027-03-09T14:00Z'],
   ['5 h 12 min ago', '2027-03-10T10:48Z'],
   ['in 2h', '2027-03-10T18:00Z'],
@@ -27,12 +35,17 @@ test.each([
 });
 
 test.each([
-  ['2027-02-30', 'is not a time'],
+  ['2027-02-30', 'has a day that does not exist'],
+  ['2027-03-09 14:60', 'has a time of day that does not exist'],
+  ['2027-03-09 14:00+99', 'has an offset that does not exist'],
+  ['2027-03-09-03', 'is not a time'],
+  ['2027-03-09 2pm', 'use the 24-hour clock'],
+  ['2027-03-09 14:00 Mars', 'unknown time zone'],
   ['20270309', 'is not a time'],
-  ['9 Mrz 2027', 'is not a time'],
+  ['9 Mrz 2027', 'has a day that does not exist'],
   ['in 2h ago', 'is not a time'],
   ['Mon 2027-03-09', '2027-03-09 is a Tue'],
-  ['2027-03-09 6:30 PM', 'unknown time zone'],
+  ['2027-03-09 6:30 PM', 'use the 24-hour clock'],
   ['9999w ago', 'is too long'],
   ['2h', 'use "2h ago" or "in 2h"'],
 ])('--now %s is rejected with "%s"', (text, message) => {
@@ -62,4 +75,18 @@ test.each([
 ])('%s starts at %s', async (line, start) => {
   const { stdout } = await runMinutehand(`${line} -f examples/etcd-defrag -o json`.split(' '));
   expect(JSON.parse(stdout).from).toBe(start);
+});
+
+test.each([
+  ['2027-03-08', 'UTC', '2027-03-08T23:59:59Z'],
+  ['2027-03-08', 'Asia/Tokyo', '2027-03-08T14:59:59Z'],
+  ['2027-03-08 -03:00', 'UTC', '2027-03-09T02:59:59Z'],
+  ['2026-04-04 America/Santiago', 'UTC', '2026-04-05T03:59:59Z'],
+  ['2027-03-08 00:00', 'UTC', '2027-03-08T00:00:00Z'],
+  ['2027-03-10', 'UTC', NOW],
+  ['2027-03-11', 'UTC', '2027-03-11T00:00:00Z'],
+  ['2h', 'UTC', '2027-03-10T14:00:00Z'],
+])('a range that ends with %s in %s ends at %s', (text, timezone, expected) => {
+  const { flags } = resolveTimes({ to: readPastRangeEnd(text), timezone }, () => Date.parse(NOW));
+  expect(flags['to']).toBe(Date.parse(expected) / 1000);
 });

@@ -78,7 +78,7 @@ const ROWS: readonly (readonly [readonly string[], string])[] = [
   ],
   [
     ['plan', '-f', '.', '--now', '2026-12-01 24:15'],
-    'error: --now: "2026-12-01 24:15" is not a time such as 2026-11-29, "2026-11-29 03:00", 2026-11-29T03:00:00Z or "2h ago"',
+    'error: --now: "2026-12-01 24:15" has a time of day that does not exist: use 00:00 to 23:59',
   ],
   [
     ['plan', '-f', '.', '--now='],
@@ -86,8 +86,9 @@ const ROWS: readonly (readonly [readonly string[], string])[] = [
   ],
   [
     ['plan', '-f', '.', '--now', '2026-02-30T00:00:00Z'],
-    'error: --now: "2026-02-30T00:00:00Z" is not a time such as 2026-11-29, "2026-11-29 03:00", 2026-11-29T03:00:00Z or "2h ago"',
+    'error: --now: "2026-02-30T00:00:00Z" has a day that does not exist',
   ],
+  [['next', '-f', '.', '--for', '7'], 'error: --for: "7" has no unit: use 7m, 7h or 7d, or 7s for seconds'],
   [['plan', '-f', '.', '--grace', '90x'], 'error: --grace: "90x" is not a duration such as 90s, 1h30m or 7d'],
   [['plan', '-f', '.', '--grace', '1y'], 'error: --grace: "1y" is not a duration such as 90s, 1h30m or 7d'],
   [['plan', '-f', '.', '--grace', '-5s'], 'error: --grace: "-5s" is not a duration such as 90s, 1h30m or 7d'],

@@ -20,7 +20,7 @@ import { distinctDiagnostics, loadRepository, toSource } from '#app/session/load
 import { loadCall } from '#app/session/load/session.ts';
 import type { CommonOptions, Optional } from '#app/session/options.ts';
 import type { Ports } from '#app/session/ports.ts';
-import { distinctNotices, type UseCaseResult } from '#app/session/result.ts';
+import { diagnosticError, distinctNotices, type UseCaseResult } from '#app/session/result.ts';
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import type { DiagnosticDocument } from '#core/change/schema-parts.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
@@ -165,6 +165,11 @@ async function validateRepository(
   return { ...result, objects, notices: distinctNotices(results), configWarnings: settings.configWarnings };
 }
 
+/** A tick only warns, so that nothing stops. */
+function withUnitRequired(one: Diagnostic): Diagnostic {
+  return one.code === 'MissingUnit' ? { ...one, severity: 'error' } : one;
+}
+
 const SKIPPED_INPUT: ReadonlySet<DiagnosticCode> = new Set(['FileSkipped', 'FoldersPassed', 'Unresolved']);
 
 /** Keeps `--strict` from passing input of which nothing was read. Empty input still passes. */
@@ -184,9 +189,12 @@ export async function validate(
   source: ManifestSource,
   options: ValidateOptions,
 ): Promise<ValidateResult> {
-  if (source.kind === 'repository')
-    return withSkippedInputAsWarnings(await validateRepository(ports, source, options));
-  const result = await validateManifests(ports, source, options, (notes) => shownAdvice(notes, options));
+  const result =
+    source.kind === 'repository'
+      ? await validateRepository(ports, source, options)
+      : await validateManifests(ports, source, options, (notes) => shownAdvice(notes, options));
+  const errors = result.configWarnings.map(withUnitRequired).filter(isError);
+  if (errors.length > 0) throw diagnosticError('InvalidConfig', errors);
   return withSkippedInputAsWarnings(result);
 }
 
@@ -258,7 +266,11 @@ async function validateManifests(
     ...exportFindings(input.exports),
     ...(await templateErrors(ports, loaded.config)),
     ...policies.diagnostics,
-    ...withStartDiagnostics(findings, mergeProblems(problems, context.references.podProblems()), objects),
+    ...withStartDiagnostics(
+      findings.map(withUnitRequired),
+      mergeProblems(problems, context.references.podProblems()),
+      objects,
+    ),
     ...objects.flatMap((object) => admission.check(object, reported)),
     ...admission.unbound,
     ...groupDeadlineWarnings(objects, context),

@@ -6,14 +6,14 @@ import { compareDiagnostics, type Diagnostic, isError } from '#core/model/diagno
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, Place } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
-import { asObject, memberAt } from '#core/object/value-at.ts';
+import { asObject, memberAt, valueAt } from '#core/object/value-at.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
-import { parseDuration } from '#core/time/duration.ts';
+import { parseDuration, unitAdvice } from '#core/time/duration.ts';
 import { pathText } from '#kubernetes/api/issue.ts';
 import { zodFindings } from '#kubernetes/api/zod-findings.ts';
 import { parseData } from '#source/parse-data.ts';
-import { configSchema, type MODES, type SettingProblem } from './config-schema.ts';
+import { configSchema, isDurationPattern, type MODES, type SettingProblem } from './config-schema.ts';
 import { positionOfKey } from './key-place.ts';
 import { type LabelPredicate, type LeaseName, readLeaseName, readSelector } from './parsers.ts';
 
@@ -34,6 +34,8 @@ export type SinkSettings = NonNullable<NonNullable<File['notifications']>['sinks
 export interface Config extends Readonly<Verbatim> {
   /** The settings as written. */
   readonly data: JsonObject;
+  /** About the durations that are left out, because they have no unit. */
+  readonly warnings: readonly Diagnostic[];
   /** By kind or driver ID. */
   readonly modes: Readonly<Record<string, ManagementMode>>;
   /** By retention policy ID. */
@@ -64,7 +66,7 @@ export type ReadConfig =
   | { readonly ok: true; readonly config: Config; readonly diagnostics: readonly Diagnostic[] }
   | { readonly ok: false; readonly diagnostics: readonly Diagnostic[] };
 
-export const NO_CONFIG: Config = { data: {}, modes: {}, retention: {} };
+export const NO_CONFIG: Config = { data: {}, warnings: [], modes: {}, retention: {} };
 
 function modesOf(registry: Registry, value: JsonObject): Config['modes'] {
   const modes: Record<string, ManagementMode> = {};
@@ -131,6 +133,7 @@ function configOf(registry: Registry, value: JsonObject, file: File): Config {
   return {
     ...{ events, forecastKinds, rejectedWrites, notifications, telemetry, repository },
     data: value,
+    warnings: [],
     modes: modesOf(registry, value),
     retention: retentionOf(registry, value),
     deadlines: deadlinesOf(registry, value),
@@ -157,16 +160,38 @@ interface ConfigFinding {
   readonly atKey?: true;
 }
 
+function schemaAt(schema: z.core.$ZodType | undefined, path: FieldPath): z.core.$ZodType | undefined {
+  if (schema instanceof z.ZodMiniArray) return schemaAt(schema._zod.def.element, path.slice(1));
+  if (schema instanceof z.ZodMiniOptional || schema instanceof z.ZodMiniExactOptional)
+    return schemaAt(schema._zod.def.innerType, path);
+  const [key, ...rest] = path;
+  if (key === undefined) return schema;
+  return schema instanceof z.ZodMiniObject ? schemaAt(schema.shape[key], rest) : undefined;
+}
+
 /** The setting names that are valid at `path`. */
 function settingsAt(schema: z.core.$ZodType, path: FieldPath): readonly string[] {
-  if (schema instanceof z.ZodMiniArray) return settingsAt(schema._zod.def.element, path.slice(1));
-  if (schema instanceof z.ZodMiniOptional || schema instanceof z.ZodMiniExactOptional)
-    return settingsAt(schema._zod.def.innerType, path);
-  if (!(schema instanceof z.ZodMiniObject)) return [];
-  const [key, ...rest] = path;
-  if (key === undefined) return Object.keys(schema.shape);
-  const member: z.core.$ZodType | undefined = schema.shape[key];
-  return member === undefined ? [] : settingsAt(member, rest);
+  const section = schemaAt(schema, path);
+  return section instanceof z.ZodMiniObject ? Object.keys(section.shape) : [];
+}
+
+/** The warning for an invalid setting, if it is a duration that only lacks its unit. */
+function missingUnit(schema: z.core.$ZodType, value: Json, path: FieldPath): Diagnostic | undefined {
+  const setting = schemaAt(schema, path);
+  const fix = unitAdvice(valueAt(value, path));
+  if (!setting || !fix || !isDurationPattern(z.globalRegistry.get(setting)?.['pattern'])) return undefined;
+  const what = `${pathText(path)} has no unit`;
+  return { code: 'MissingUnit', severity: 'warning', path, what, why: 'ticks ignore it', fix };
+}
+
+function without(value: Json, [key, ...rest]: FieldPath): Json {
+  if (Array.isArray(value)) return value.map((item: Json, at) => (at === key ? without(item, rest) : item));
+  const { [String(key)]: member = null, ...others } = asObject(value);
+  return rest.length === 0 ? others : { ...asObject(value), [String(key)]: without(member, rest) };
+}
+
+function pathOf({ path }: z.core.$ZodIssue): FieldPath {
+  return path.map((key) => (typeof key === 'symbol' ? String(key) : key));
 }
 
 /** An unknown setting is an error, because the user would assume that it takes effect. */
@@ -177,7 +202,7 @@ function unknownSetting(path: FieldPath, known: readonly string[]): ConfigFindin
 }
 
 function configFindings(schema: z.core.$ZodType, issue: z.core.$ZodIssue, value: Json): ConfigFinding[] {
-  const path = issue.path.map((key) => (typeof key === 'symbol' ? String(key) : key));
+  const path = pathOf(issue);
   if (issue.code === 'custom') {
     const { what = '', fix }: Partial<SettingProblem> = issue.params ?? {};
     return [{ path, what: `${pathText(path)}${what}`, fix }];
@@ -199,6 +224,15 @@ export function readConfigData(
 ): ReadConfig {
   const schema = configSchema(registry);
   const { data, error } = schema.safeParse(value);
+  // A duration without a unit must not stop the ticks.
+  for (const path of error?.issues.map(pathOf) ?? []) {
+    const warning = missingUnit(schema, value, path);
+    if (warning === undefined) continue;
+    const read = readConfigData(registry, asObject(without(value, path)), placeOf);
+    if (!read.ok) return read;
+    const warnings = [{ ...warning, place: placeOf(path) }, ...read.config.warnings];
+    return { ...read, config: { ...read.config, warnings } };
+  }
   const config = data && configOf(registry, value, data);
   const findings = config
     ? idleRetention(registry, config)

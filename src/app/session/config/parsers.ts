@@ -1,7 +1,7 @@
 /** Parses the values that flags and the configuration share. */
 
 import type { Shard } from '#core/reconcile/shard.ts';
-import { parseDuration } from '#core/time/duration.ts';
+import { parseDuration, unitAdvice } from '#core/time/duration.ts';
 import { DAY } from '#core/time/units.ts';
 import { parseLabelSelector } from '#kubernetes/api/label-selector.ts';
 import { dnsLabelProblem } from '#kubernetes/api/metadata.ts';
@@ -19,8 +19,9 @@ const MAX_SHARDS = 100;
 /** Returns whole seconds. The caller has a maximum of its own. */
 export function readAnyDuration(text: string): number {
   const seconds = parseDuration(text);
-  if (seconds === undefined) throw new Error('is not a duration such as 90s, 1h30m or 7d');
-  return seconds;
+  if (seconds !== undefined) return seconds;
+  const advice = unitAdvice(text);
+  throw new Error(advice ? `has no unit: ${advice}` : 'is not a duration such as 90s, 1h30m or 7d');
 }
 
 export function readDuration(text: string): number {

@@ -74,7 +74,10 @@ export async function readSettings(
       ? parseConfig(ports, config, await readConfigFile(ports, config))
       : parseConfig(ports, 'config', JSON.stringify(config));
   if (!read.ok) throw diagnosticError('InvalidConfig', read.diagnostics);
-  return { ...settingsOf(ports, options, origin, read.config), configWarnings: read.diagnostics };
+  return {
+    ...settingsOf(ports, options, origin, read.config),
+    configWarnings: [...read.diagnostics, ...read.config.warnings],
+  };
 }
 
 export function settingsOf(
@@ -106,7 +109,7 @@ export function settingsOf(
     drivers: ports.drivers.filter(isOn),
     forecastKinds: forecastKindsOf(ports.forecastRecords, config.forecastKinds),
     config,
-    configWarnings: [],
+    configWarnings: config.warnings,
   };
 }
 

@@ -7,6 +7,7 @@ import type { Registry } from '#app/session/ports.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { PLACEHOLDER_PREFIX, UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import type { Json, JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { asObject, itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
 import type { Installer } from '#core/text/install-advice.ts';
@@ -77,6 +78,7 @@ export interface Candidate {
   /** The namespaces and selector of its ticks. For an invalid configuration, only the namespaces that can be read. */
   readonly coverage: Pick<Config, 'namespaces' | 'selector'>;
   readonly installation: Installation;
+  /** What `validate`, `diff` and `install` reject. */
   readonly errors: readonly Diagnostic[];
 }
 
@@ -211,8 +213,19 @@ export async function readCandidate(
     shards: shardsOf(cronJob),
     hasUncheckedFlags: line.state === 'unchecked',
   };
-  const found = { name, configMap, config: read.config, permissions: permissionsOf(files), ...ticks };
-  return { ...candidate, coverage: read.config, errors: [], installation: { state: 'found', ...found } };
+  // `errors` reports them at their place in the ConfigMap.
+  const found = {
+    name,
+    configMap,
+    config: { ...read.config, warnings: [] },
+    permissions: permissionsOf(files),
+    ...ticks,
+  };
+  const place = configMap.placeOf?.(['data', file]);
+  const errors = read.config.warnings.map(
+    (one): Diagnostic => omitUndefined({ ...one, severity: 'error', place }),
+  );
+  return { ...candidate, coverage: read.config, errors, installation: { state: 'found', ...found } };
 }
 
 /** Finds the installations among the objects of a cluster or of manifests. */

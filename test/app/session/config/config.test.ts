@@ -37,7 +37,7 @@ const WRONG: readonly (readonly [string, string])[] = [
   ['snapshots:\n  cronJob: manage\n', 'c.yaml:1:1: error InvalidConfig: unknown setting "snapshots"'],
   ['budgets: {maxRuns: [1, 2]}\n', 'c.yaml:1:11: error InvalidConfig: unknown setting "budgets.maxRuns"'],
   ['defaults: {grace: 1y}\n', 'c.yaml:1:19: error InvalidConfig: defaults.grace is "1y"'],
-  ['defaults: {grace: 90}\n', 'c.yaml:1:19: error InvalidConfig: defaults.grace is a number, 90'],
+  ['defaults: {grace: -9}\n', 'c.yaml:1:19: error InvalidConfig: defaults.grace is a number, -9'],
   ['defaults: {dst: clean}\n', 'c.yaml:1:17: error InvalidConfig: defaults.dst is "clean"'],
   ['budgets: {maxCreates: -1}\n', 'c.yaml:1:23: error InvalidConfig: budgets.maxCreates is -1'],
   [
@@ -107,7 +107,9 @@ describe('a configuration file', () => {
 
   test('with a misspelled setting or wrong type gets a suggested fix', async () => {
     expect((await plan('cronjob: manage\n')).stderr).toContain('fix:    did you mean "cronJob"?\n');
-    expect((await plan('defaults: {grace: 90}\n')).stderr).toContain('fix:    use a string such as "90s"\n');
+    expect((await plan('defaults: {grace: true}\n')).stderr).toContain(
+      'fix:    use a string such as "90s"\n',
+    );
     expect((await plan('snapshots: manage\n')).stderr.replaceAll(/\n {8,}/g, ' ')).toContain(
       'fix:    use one of etcdDefragPolicy, cronJob, snapshotSchedule, backupPlan, jobDriver, managedJobs, snapshotPolicy, plan, namespaces, selector, events, lease, defaults, budgets, retries, repository, telemetry, notifications, rejectedWrites, forecastKinds\n',
     );
