@@ -13,7 +13,11 @@ import { currentIdToken, refreshTimeOf } from './oidc-refresh.ts';
 import { describeEntry, type KubeconfigEntry, resolvePath } from './read-kubeconfig.ts';
 import { checkCertificate, checkKeyPair, pemSource } from './tls-material.ts';
 
-const PROVIDERS = ['oidc', 'azure', 'gcp'];
+/** The exec plugins that replace the auth-providers which kubectl has removed. */
+const PLUGINS: ReadonlyMap<unknown, string> = new Map([
+  ['azure', 'kubelogin'],
+  ['gcp', 'gke-gcloud-auth-plugin'],
+]);
 const NOT_CREDENTIALS = ['as', 'as-uid', 'as-groups', 'as-user-extra', 'extensions'];
 const EXEC_EXTENSION = 'client.authentication.k8s.io/exec';
 
@@ -51,13 +55,6 @@ function noValidToken(user: KubeconfigEntry<User>): string {
   return `${provider} returned no valid token; log in again, or use the exec plugin of your provider`;
 }
 
-/** The token that the provider `azure` or `gcp` has stored. Its `cmd-path`, which would renew it, never runs. */
-function unexpiredAccessToken(config: Readonly<Record<string, string>>, now: number): string | undefined {
-  const { 'access-token': token, expiry, 'expires-on': seconds } = config;
-  const end = expiry ? Date.parse(expiry) : Number.parseInt(seconds ?? '', 10) * 1000;
-  return end < now ? undefined : token;
-}
-
 /** Selects the source of the Authorization header, in kubectl's order, as fields of a `KubeConfig` user. */
 async function loginOf(user: KubeconfigEntry<User>, owner: string, context: ConnectContext) {
   const { token, tokenFile, username, password, 'auth-provider': provider } = user.value;
@@ -69,17 +66,15 @@ async function loginOf(user: KubeconfigEntry<User>, owner: string, context: Conn
   if (token) return { token: checkToken(token, `the token of ${owner}`) };
   if (username || !provider) return { username: username ?? '', password: password ?? '' };
   const { name, config } = provider;
-  if (!PROVIDERS.includes(name ?? ''))
+  if (PLUGINS.has(name))
     throw new ConnectionError(
-      `${owner} has an unknown auth-provider; use exec, or one of ${PROVIDERS.join(', ')}`,
+      `${owner} has the auth-provider ${name}, which kubectl has removed too; use the exec plugin ${PLUGINS.get(name)}`,
     );
-  const stored =
-    name === 'oidc'
-      ? await currentIdToken(config ?? {}, user.file, owner, context)
-      : unexpiredAccessToken(config ?? {}, context.clock());
+  if (name !== 'oidc') throw new ConnectionError(`${owner} has an unknown auth-provider; use exec, or oidc`);
+  const stored = await currentIdToken(config ?? {}, user.file, owner, context);
   if (!stored) throw new ConnectionError(noValidToken(user));
   checkToken(stored, `the auth-provider token of ${owner}`);
-  return { token: stored, expires: name === 'oidc' ? refreshTimeOf(stored) : undefined };
+  return { token: stored, expires: refreshTimeOf(stored) };
 }
 
 /**

@@ -51,8 +51,6 @@ const JWT = `e30.${btoa('{"exp":4000000000}')}.eA`;
 
 test.each([
   ['exec', pluginPrinting(credentialOf({ token: JWT }))],
-  ['azure', { 'auth-provider': { name: 'azure', config: { 'access-token': JWT } } }],
-  ['gcp', { 'auth-provider': { name: 'gcp', config: { 'access-token': JWT } } }],
   ['oidc', { 'auth-provider': { name: 'oidc', config: { 'id-token': JWT } } }],
 ])('%s authentication works in the bundled client', async (_title, user) => {
   expect(await connect(user, trusting(ROOT))).toEqual([0, `Bearer ${JWT}`]);

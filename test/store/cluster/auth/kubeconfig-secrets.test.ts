@@ -93,7 +93,7 @@ const USERS: Readonly<Record<string, unknown>> = {
   'an ID token whose payload is not JSON': {
     'auth-provider': { name: 'oidc', config: { 'id-token': `${btoa(MARKER)}.${btoa(MARKER)}.x` } },
   },
-  'an expired auth-provider token': {
+  'the token of a removed auth-provider': {
     'auth-provider': { name: 'azure', config: { 'access-token': MARKER, 'expires-on': '1' } },
   },
   'an auth-provider command': {

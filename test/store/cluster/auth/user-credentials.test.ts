@@ -86,7 +86,7 @@ describe('requests are anonymous', () => {
 });
 
 describe('unusable credentials', () => {
-  const expired = { name: 'azure', config: { 'access-token': 'old', expiry: '2020-01-01T00:00:00Z' } };
+  const removed = { name: 'azure', config: { 'access-token': 'good' } };
   test.each<readonly [string, unknown, string]>([
     ['a token that is null', { token: null }, 'has no credentials: token has no value'],
     ['a token that is empty', { token: '' }, 'has no credentials: token has no value'],
@@ -108,10 +108,10 @@ describe('unusable credentials', () => {
       'neither a token nor a client certificate',
     ],
     ['a plugin whose token is a number', pluginPrinting(credentialOf({ token: 1 })), 'neither a token nor'],
-    ['an expired auth-provider', { 'auth-provider': expired }, 'auth-provider azure of the kubeconfig'],
+    ['a removed auth-provider', { 'auth-provider': removed }, 'use the exec plugin kubelogin'],
     [
       'an auth-provider without config',
-      { 'auth-provider': { name: 'gcp' } },
+      { 'auth-provider': { name: 'oidc' } },
       'returned no valid token; log in',
     ],
     [
@@ -129,18 +129,12 @@ describe('unusable credentials', () => {
     ['a token and a username', { token: 't', username: 'ann' }, 'both a token and a username or password'],
     [
       'a plugin and an auth-provider',
-      { ...plugin(''), 'auth-provider': expired },
+      { ...plugin(''), 'auth-provider': removed },
       'both exec and auth-provider',
     ],
   ])('are an error, not an anonymous request: %s', async (_name, user, fault) => {
     expect(await connectionErrorOf(connectBy(kubeconfigOf(user)))).toContain(fault);
   });
-});
-
-test('an unexpired auth-provider token is sent', async () => {
-  const config = { 'access-token': 'good', expiry: '2099-01-01T00:00:00Z' };
-  const connection = await connectBy(kubeconfigOf({ 'auth-provider': { name: 'azure', config } }));
-  expect(await authorizationOf(connection)).toBe('Bearer good');
 });
 
 test('the cmd-path of an auth-provider is never run', async () => {
@@ -154,6 +148,6 @@ test('the cmd-path of an auth-provider is never run', async () => {
   const reported = await connectionErrorOf(
     connectBy(kubeconfigOf({ 'auth-provider': { name: 'gcp', config } })),
   );
-  expect(reported).toContain('returned no valid token');
+  expect(reported).toContain('use the exec plugin gke-gcloud-auth-plugin');
   await expect(rm(join(directory, 'ran'))).rejects.toThrow('ENOENT');
 });
