@@ -7,13 +7,10 @@ import { cronJob, job } from '#test/support/manifests.ts';
 import { runOnFakeCluster } from '#test/support/run-on-fake-cluster.ts';
 
 const MANAGE = { jobDriver: 'manage', managedJobs: 'manage' };
-const VERSION = 'app.kubernetes.io/version';
 const EXTRA = { 'app.kubernetes.io/component': 'extra-tick' };
 
-function installed(config: object = MANAGE, options = {}, version = '0.11.0') {
-  const [configMap, ticks] = installation(config, options);
-  const labels = { ...ticks.metadata.labels, [VERSION]: version };
-  return [configMap, { ...ticks, metadata: { ...ticks.metadata, labels } }];
+function installed(config: object = MANAGE, options = {}) {
+  return installation(config, options).slice(0, 2);
 }
 
 function extraJob(name: string, end?: string) {
@@ -52,7 +49,6 @@ describe('a command that waits for a new BackupJob', () => {
   const [strategy, dump] = DUMP_CLASS;
   const velero = JSON.parse(JSON.stringify(dump).replace('"jobdriver.backups', '"strategy.backups'));
   test.each([
-    ['ticks of 0.10.0', [...PLAN, ...installed(MANAGE, {}, '0.10.0')]],
     ['suspended ticks', [...PLAN, ...installed(MANAGE, { suspend: true })]],
     ['dry runs', [...PLAN, ...installed(MANAGE, { args: ['--dry-run=server'] })]],
     ["another controller's class", [strategy, velero, ...PLAN.slice(2), ...installed()]],
@@ -118,24 +114,19 @@ test('run of a CronJob starts no extra tick for a Job that Kubernetes runs', asy
 });
 
 describe('the Job of an extra tick', () => {
-  function ticksWith(version: string | undefined, container: object, jobTemplate: object = {}) {
-    const [, ticks] = installed(MANAGE, {}, version);
-    if (version === undefined) delete ticks.metadata.labels[VERSION];
+  function ticksWith(container: object, jobTemplate: object = {}) {
+    const [, ticks] = installed();
     Object.assign(ticks.spec.jobTemplate.spec.template.spec.containers[0], container);
     Object.assign(ticks.spec.jobTemplate, jobTemplate);
     return ticks;
   }
 
   test.each([
-    ['0.11.0', { image: 'localhost:5000/minutehand:e2e' }, true],
-    ['1.0.0', { image: 'node:24.1.0', command: ['node', '--eval', '', 'minutehand'] }, true],
-    [undefined, { image: 'minutehand:0.11.0@sha256:0' }, true],
-    [undefined, { image: 'minutehand:latest' }, false],
-    ['0.11.0', { image: 'minutehand:v0.10.0' }, false],
-    ['0.9.0', { image: 'minutehand:latest' }, false],
-    ['0.11.0', { command: ['sh', '-c', 'minutehand reconcile'] }, false],
-  ])('is possible with the label %s and %j: %s', (version, container, isPossible) => {
-    expect(supportsExtraTicks(ticksWith(version, container))).toBe(isPossible);
+    [{ image: 'minutehand:latest' }, true],
+    [{ image: 'node:26', command: ['node', '--eval', '', 'minutehand'] }, true],
+    [{ command: ['sh', '-c', 'minutehand reconcile'] }, false],
+  ])('is possible with %j: %s', (container, isPossible) => {
+    expect(supportsExtraTicks(ticksWith(container))).toBe(isPossible);
   });
 
   test('keeps the labels of the template except those of GitOps controllers, and always expires', () => {
@@ -145,7 +136,7 @@ describe('the Job of an extra tick', () => {
       'kustomize.toolkit.fluxcd.io/name': 'apps',
     };
     const annotations = { note: 'a', 'argocd.argoproj.io/tracking-id': 'minutehand' };
-    const { metadata, spec } = extraJobOf(ticksWith('0.11.0', {}, { metadata: { labels, annotations } }), []);
+    const { metadata, spec } = extraJobOf(ticksWith({}, { metadata: { labels, annotations } }), []);
     expect([metadata.labels, metadata.annotations]).toEqual([{ team: 'a', ...EXTRA }, { note: 'a' }]);
     expect(spec).toMatchObject({ activeDeadlineSeconds: 110, ttlSecondsAfterFinished: 600 });
   });

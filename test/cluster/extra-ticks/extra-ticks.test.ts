@@ -241,7 +241,7 @@ function define() {
   });
 
   test(
-    'a user who may not create the Job waits without an error, and a suspended CronJob gives no tick',
+    'a user who may not create the Job waits without an error, a quota is named, and a suspended CronJob gives no tick',
     TIMEOUT,
     async () => {
       await kubectl('create clusterrole reader --verb=get,list --resource=*.*');
@@ -253,6 +253,17 @@ function define() {
         /waiting for the next scheduled tick, because you may not create the Job/,
       );
       expect([denied.code, denied.stderr]).toEqual([3, expect.not.stringMatching(/error|forbidden/)]);
+
+      await kubectl('delete backupjobs --all');
+      await kubectl('create quota none -n minutehand --hard=count/jobs.batch=0');
+      const status = '{"status":{"hard":{"count/jobs.batch":"0"},"used":{"count/jobs.batch":"0"}}}';
+      await kubectl(`patch quota none -n minutehand --subresource=status -p ${status}`);
+      await expect
+        .poll(() => kubectl('create job probe -n minutehand --image=a --dry-run=server').catch(String))
+        .toMatch(/exceeded quota/);
+      const refused = await command('run plan/db -n shop --wait 3s');
+      expect(refused.stderr).toMatch(/because the Job of an extra tick was rejected: .*exceeded quota: none/);
+      await kubectl('delete quota none -n minutehand');
 
       const suspend = (value: boolean) =>
         kubectl(`patch cronjob minutehand -n minutehand -p {"spec":{"suspend":${value}}}`);

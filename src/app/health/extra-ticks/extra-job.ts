@@ -3,15 +3,7 @@
 import { isSuspended } from '#app/session/load/installation.ts';
 import { takesArguments } from '#app/session/load/tick-arguments.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import {
-  asObject,
-  itemsAt,
-  memberAt,
-  objectAt,
-  scalarTextsAt,
-  textAt,
-  textMembers,
-} from '#core/object/value-at.ts';
+import { asObject, itemsAt, memberAt, objectAt, scalarTextsAt, textMembers } from '#core/object/value-at.ts';
 import { tickContainer } from '#kubernetes/api/tick-cron-job.ts';
 
 export const EXTRA_TICK_LABELS = { 'app.kubernetes.io/component': 'extra-tick' };
@@ -25,18 +17,6 @@ const MAX_PREFIX = 44;
 const TRACKING_KEY =
   /^app\.kubernetes\.io\/instance$|^(argocd\.argoproj\.io|[a-z]+\.toolkit\.fluxcd\.io|applyset\.kubernetes\.io)\//;
 
-/** Whether the chart's label or the image's tag names a release with `reconcile --extra`, and neither an earlier one. */
-function knowsExtraTicks(cronJob: KubeObject): boolean {
-  const label = cronJob.metadata.labels?.['app.kubernetes.io/version'];
-  const tag = /:([^:/@]+)(@|$)/.exec(textAt(tickContainer(cronJob), 'image') ?? '')?.[1];
-  const versions = [label, tag].flatMap((text) => /^v?(\d+\.\d+)\.\d+/.exec(text ?? '')?.[1] ?? []);
-  const isRecent = (version: string): boolean => {
-    const [major = 0, minor = 0] = version.split('.').map(Number);
-    return major > 0 || minor >= 11;
-  };
-  return versions.length > 0 && versions.every(isRecent);
-}
-
 /** Whether the CronJob runs real ticks. */
 export function isActive(cronJob: KubeObject): boolean {
   return !isSuspended(cronJob) && cronJob.metadata.deletionTimestamp === undefined;
@@ -45,9 +25,7 @@ export function isActive(cronJob: KubeObject): boolean {
 /** A wrapper script in `command` could drop the flag, and run a tick that counts as a scheduled one. */
 export function supportsExtraTicks(cronJob: KubeObject): boolean {
   const tick = tickContainer(cronJob);
-  return (
-    takesArguments(tick) && scalarTextsAt(tick, 'args').includes('reconcile') && knowsExtraTicks(cronJob)
-  );
+  return takesArguments(tick) && scalarTextsAt(tick, 'args').includes('reconcile');
 }
 
 function withoutTracking(entries: Readonly<Record<string, string>>): Record<string, string> {

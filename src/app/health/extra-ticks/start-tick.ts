@@ -28,7 +28,7 @@ async function deleteSucceeded(store: OpenedStore, jobs: readonly KubeObject[]):
 export async function startTick(store: OpenedStore, cronJob: KubeObject | undefined): Promise<TickStart> {
   if (cronJob === undefined) return { state: 'unavailable', reason: 'you may not start an extra tick' };
   if (!supportsExtraTicks(cronJob))
-    return { state: 'unavailable', reason: 'the installed program is not known to support extra ticks' };
+    return { state: 'unavailable', reason: 'the ticks start through a script' };
   const { namespace = '' } = cronJob.metadata;
   const listing = await store.listLabelled({ type: JOB, namespace, labels: EXTRA_TICK_LABELS });
   if (listing.state !== 'read' || hasGaps(listing))
@@ -43,6 +43,10 @@ export async function startTick(store: OpenedStore, cronJob: KubeObject | undefi
     return { state: 'running', job: created.object };
   }
   if (['exists', 'transient'].includes(created.failure.kind)) return { state: 'retry' };
-  const reason = `you may not create the Job of an extra tick in the namespace ${namespace}`;
+  // Only a denial by RBAC has a fix.
+  const { fix, message } = created.failure;
+  const reason = fix
+    ? `you may not create the Job of an extra tick in the namespace ${namespace}`
+    : `the Job of an extra tick was rejected: ${message}`;
   return { state: 'unavailable', reason };
 }
