@@ -1,6 +1,6 @@
 import type { SinkPorts } from '#app/health/sinks/sink.ts';
 import type { Ports } from '#app/session/ports.ts';
-import type { Diagnostic } from '#core/model/diagnostic.ts';
+import type { Diagnostic, Severity } from '#core/model/diagnostic.ts';
 
 export interface Output {
   readonly write: (text: string) => void;
@@ -27,6 +27,8 @@ export interface Io extends Ports, SinkPorts {
   readonly argv?: readonly string[];
   /** Standard input, if it has been read. Diagnostics quote lines from it. */
   readonly consumedStdin?: () => Uint8Array | undefined;
+  /** If set, receives notices in place of stderr. */
+  readonly onMessage?: ((severity: Severity, text: string) => void) | undefined;
   /** If set, receives diagnostics in place of stderr. */
   readonly onDiagnostics?: ((diagnostics: readonly Diagnostic[]) => void) | undefined;
 }

@@ -24,13 +24,15 @@ import {
   tickFlags,
 } from '#cli/args/flags.ts';
 import { optionsOf, shardOf, storeOf, tickSecondsOf, withDefaultState } from '#cli/args/options.ts';
+import { type TelemetryFlags, telemetryFlagProblem } from '#cli/args/telemetry-flags.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import { printResult } from '#cli/output/present.ts';
 import { startProgress } from '#cli/output/progress.ts';
 import { printNotice, printProblems, withErrorReporting } from '#cli/output/stderr.ts';
 import { presentPlan, reconcileText } from '#cli/output/tick-view.ts';
-import { type TelemetryFlags, type TickLog, telemetryFlagProblem, withTelemetry } from '#cli/telemetry.ts';
+import { withTelemetry } from '#cli/telemetry.ts';
 import { reconcileExitCode } from '#cli/tick-exit-code.ts';
+import type { TickLog } from '#cli/tick-log.ts';
 import { withoutRepetitiveDiagnostics } from '#health/telemetry/advice.ts';
 
 // URLs are validated later, because the parser would echo an invalid one and it may be secret.

@@ -54,11 +54,10 @@ const FLAG_BY_OPTION = new Map([
 
 export function printNotice(io: Io, { severity, message }: Notice, details: readonly string[] = []): void {
   const text = message.replace(/`(\w+)`/g, (match, option) => FLAG_BY_OPTION.get(option) ?? match);
-  const head = fitMessage(
-    `${severity}: ${escapeText(text)}`,
-    textOptions(io.stderr, io, { 'no-color': true }),
-  );
-  io.stderr.write(`${[head, ...details.map(escapeText)].join('\n  ')}\n`);
+  const fitted = (): string =>
+    fitMessage(`${severity}: ${escapeText(text)}`, textOptions(io.stderr, io, { 'no-color': true }));
+  if (io.onMessage) io.onMessage(severity, [text, ...details].map(escapeText).join('\n  '));
+  else io.stderr.write(`${[fitted(), ...details.map(escapeText)].join('\n  ')}\n`);
 }
 
 /** Observed schedules are normal wherever an operator runs, so several of them share one line. */

@@ -13,11 +13,6 @@ export function diagnosticLine(diagnostic: Diagnostic): LogLine<'diagnostic'> {
   return { level: LEVELS[severity], msg: `${subject}${document.what}`, type: 'diagnostic', ...document };
 }
 
-const PREFIX = /^(error|warning|note): /;
-
-/** Wraps a plain message. Its first word determines the level. */
-export function messageLine(text: string): LogLine<'message'> {
-  const [prefix = '', severity] = PREFIX.exec(text) ?? [];
-  const level = severity === 'error' || severity === 'warning' ? LEVELS[severity] : 'info';
-  return { level, msg: maskText(text.slice(prefix.length).trimEnd(), newMask()), type: 'message' };
+export function messageLine(severity: Severity, text: string): LogLine<'message'> {
+  return { level: LEVELS[severity], msg: maskText(text.trimEnd(), newMask()), type: 'message' };
 }
