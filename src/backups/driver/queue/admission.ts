@@ -22,38 +22,53 @@ export interface Postponement {
   readonly needsWrite: boolean;
 }
 
-function markOf(object: KubeObject): QueueMark {
-  return object.kind === BACKUP.kind ? restoreTestMark(object) : backupJobMark(object);
+/**
+ * How far a run has come. `unmarked`: no tick has queued it. `waiting`: it has had no place yet. `starting`: a tick has
+ * sent the create of its Job once, and may have been interrupted. `rejected`: that create has failed.
+ */
+type Turn = 'unmarked' | 'waiting' | 'starting' | 'rejected';
+
+interface Candidate extends Waiter {
+  readonly turn: Turn;
+}
+
+function turnOf(object: KubeObject, { wait, attempts }: QueueMark): Turn {
+  if (attempts === undefined) return wait === undefined ? 'unmarked' : 'waiting';
+  // A restore test records only the attempts that have failed.
+  const hasFailed =
+    object.kind === BACKUP.kind || readyReasonOf(object) === JOB_REJECTED || attempts.first !== attempts.last;
+  return hasFailed ? 'rejected' : 'starting';
+}
+
+function candidateOf(object: KubeObject, { now }: DriverInput): Candidate {
+  const isTest = object.kind === BACKUP.kind;
+  const mark = isTest ? restoreTestMark(object) : backupJobMark(object);
+  const since = isTest
+    ? verificationOf(object).verifyingSince
+    : (scheduledSlotOf(object) ?? createdAt(object));
+  const turn = turnOf(object, mark);
+  // Only a rejection costs a run its place in the order.
+  const attempts = turn === 'rejected' ? mark.attempts : undefined;
+  return { object, since: since ?? now, turn, wait: mark.wait, attempts };
 }
 
 /** Shards have no common lock. They agree on the order only of the runs that an earlier tick has marked. */
-function isKnownToAllShards({ object }: Waiter, { settings }: DriverInput): boolean {
-  const { wait, attempts } = markOf(object);
-  return !settings.isSharded || (wait ?? attempts) !== undefined;
-}
-
-function waiterOf(object: KubeObject, { now }: DriverInput): Waiter {
-  if (object.kind === BACKUP.kind)
-    return { object, since: verificationOf(object).verifyingSince ?? now, ...restoreTestMark(object) };
-  const since = scheduledSlotOf(object) ?? createdAt(object) ?? now;
-  const { wait, attempts } = backupJobMark(object);
-  // One interrupted start is not a failed create, so the BackupJob keeps its turn.
-  const hasFailed = readyReasonOf(object) === JOB_REJECTED || attempts?.first !== attempts?.last;
-  return { object, since, wait, attempts: hasFailed ? attempts : undefined };
+function isKnownToAllShards({ turn }: Candidate, { settings }: DriverInput): boolean {
+  return !settings.isSharded || turn !== 'unmarked';
 }
 
 /** The waiting runs that another shard, selection or decision of this tick is responsible for. They keep their turns. */
-function otherWaiters(input: DriverInput): readonly Waiter[] {
-  const isWaiting = (waiter: Waiter): boolean => {
+function otherWaiters(input: DriverInput): readonly Candidate[] {
+  const isWaiting = (waiter: Candidate): boolean => {
     const earlier = earlierDecision(waiter.object, input);
     if (earlier !== undefined) return isQueueReason(earlier.reason);
-    if (input.settings.isSharded && markOf(waiter.object).attempts !== undefined) return true;
+    if (input.settings.isSharded && (waiter.turn === 'starting' || waiter.turn === 'rejected')) return true;
     return waiter.wait !== undefined && !isAbandoned(waiter, input.now);
   };
   return [BACKUP_JOB, BACKUP].flatMap((type) => {
     const own = new Set(objectsOf(input.observed, type).map(({ object }) => object));
     const others = everyOrder(type, input).filter((one) => !own.has(one));
-    return others.map((one) => waiterOf(one, input)).filter(isWaiting);
+    return others.map((one) => candidateOf(one, input)).filter(isWaiting);
   });
 }
 
@@ -64,9 +79,8 @@ function canCount({ observed, settings }: DriverInput): boolean {
 }
 
 /** A run whose create was sent keeps that record, and with it the server's message. */
-function needsWrite(object: KubeObject, current: QueueWait, isCounted: boolean): boolean {
-  const { wait, attempts } = markOf(object);
-  if (wait === undefined) return attempts === undefined;
+function needsWrite({ turn, wait }: Candidate, current: QueueWait, isCounted: boolean): boolean {
+  if (wait === undefined) return turn === 'unmarked';
   const isOld = Math.abs(current.seenAt - wait.seenAt) >= RENEW_SECONDS;
   return isCounted && (isOld || wait.isBlocked !== current.isBlocked);
 }
@@ -85,14 +99,14 @@ export function postponeOverLimit(
   const isCounted = canCount(input);
   const holders = findHolders(input);
   const free = isCounted ? Math.max(0, limit - holders.length) : 0;
-  const own = ready.map((one) => waiterOf(one, input));
+  const own = ready.map((one) => candidateOf(one, input));
   const others = otherWaiters(input).filter((one) => !holders.some(({ object }) => object === one.object));
   const queue = inTurn([...own, ...others], input.now);
   const admitted = queue.filter((one) => isKnownToAllShards(one, input)).slice(0, free);
   const starting = admitted.map(({ object }) => ({ object, since: input.now }));
   const wait = waitBehind([...holders, ...starting], limit, input);
   const waiting = queue.filter((one) => !admitted.includes(one));
-  for (const [index, { object }] of waiting.entries())
-    postponed.set(object, { wait, position: index + 1, needsWrite: needsWrite(object, wait, isCounted) });
+  for (const [index, one] of waiting.entries())
+    postponed.set(one.object, { wait, position: index + 1, needsWrite: needsWrite(one, wait, isCounted) });
   return postponed;
 }

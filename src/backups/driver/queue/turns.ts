@@ -42,7 +42,7 @@ function arrivalOf(since: Instant, attempts: Attempts | undefined, now: Instant)
  * Sorts the oldest first. A retry needs a place, because it may succeed. So that retries cannot use up the places, a
  * failed create sends its whole namespace to the back: a webhook or a quota would reject the others there too.
  */
-export function inTurn(waiters: readonly Waiter[], now: Instant): readonly Waiter[] {
+export function inTurn<W extends Waiter>(waiters: readonly W[], now: Instant): readonly W[] {
   const failing = attemptsByNamespace(waiters);
   const lastRenewal = waiters.reduce((latest, { wait }) => Math.max(latest, wait?.seenAt ?? 0), 0);
   const ranked = waiters.map((waiter) => {
