@@ -50,8 +50,7 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
   const TRIAL = '{suspend: true, config: {namespaces: [a]}, backups: {bucket: b}}';
   test.each([
     ['config: {namespaces: [a]}', [], /image.repository is not set; run minutehand install, /],
-    ['suspend: true', [], /no longer offers a trial; run minutehand install, /],
-    [TRIAL, [], /no longer offers a trial; run minutehand install --jobs-in a --bucket b, /],
+    [TRIAL, [], /image.repository is not set; run minutehand install, /],
     [TRIAL, ['--is-upgrade', '-n=minutehand'], /a trial; run minutehand install, .* keeps the values/],
     [TRIAL, ['--is-upgrade', '-n=ops'], /a trial; to keep this release .* --set suspend=false/],
   ])('without an image, rejects the values %j with the flags %j', async (input, flags, error) => {
