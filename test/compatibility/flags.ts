@@ -4,6 +4,7 @@ import { type RequestListener, request } from 'node:http';
 import { join } from 'node:path';
 import { parse, parseAllDocuments } from 'yaml';
 import { typesOf } from '#core/kind/types-of.ts';
+import { lazy } from '#core/object/lazy.ts';
 import { CLAIM, EVENT, LEASE, STATEFUL_SET } from '#core/object/resource.ts';
 import { POD } from '#kubernetes/api/resources.ts';
 import { fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
@@ -17,6 +18,7 @@ import {
   type Run,
   readAll,
   released,
+  unpacked,
   valueFacts,
   withServer,
 } from './interfaces.ts';
@@ -70,10 +72,11 @@ spec: {policyName: deny, validationActions: [Deny]}
 
 /** The commands that were added after a7072dc9 need Plans, strategies and Backups with records. */
 const SITE = join(RELEASED, '0.2.0-56adae44');
+const strategies = lazy(() => unpacked('interfaces/strategies'));
 const siteFiles = (): Files => ({
   'in/site.yaml': readAll(SITE, 'strategies/statefulsets.yaml'),
-  'in/postgres.yaml': readAll(SITE, 'strategies/postgres-s3.yaml'),
-  'in/redis.yaml': readAll(SITE, 'strategies/redis-s3.yaml'),
+  'in/postgres.yaml': strategies()['postgres-s3.yaml'],
+  'in/redis.yaml': strategies()['redis-s3.yaml'],
   'in/backups.yaml': readAll(SITE, 'backups.yaml'),
 });
 const SINKS =

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { parseAllDocuments } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 import { typesOf } from '#core/kind/types-of.ts';
 import { EVENT, LEASE, resourceType } from '#core/object/resource.ts';
 import { TEMPLATE } from './manifests.ts';
@@ -65,13 +65,21 @@ export function authorizedInstallation(config: object, options: Parameters<typeo
   return [configMap, { ...cronJob, status }, binding(options.namespace)];
 }
 
+const strategies = new Map<string, object>();
+
+export function shippedStrategy(name: string) {
+  const read = () => parse(readFileSync(`examples/strategies/${name}.yaml`, 'utf8'));
+  return structuredClone(strategies.getOrInsertComputed(name, read));
+}
+
 /** A PostgreSQL server with its class, strategy, Plan and Backups. The Plan has no retention of its own. */
 export function storedBackups() {
-  return ['backups', 'strategies/postgres-s3', 'strategies/statefulsets']
+  return ['backups', 'strategies/statefulsets']
     .flatMap((name) =>
       parseAllDocuments(readFileSync(`test/compatibility/released/0.2.0/${name}.yaml`, 'utf8')),
     )
     .map((one) => one.toJS())
+    .concat(shippedStrategy('postgres-s3'))
     .map((one) => (one.kind === 'Plan' ? { ...one, metadata: { ...one.metadata, annotations: {} } } : one))
     .filter(({ metadata }) => !/sessions|redis/.test(metadata.name));
 }

@@ -3,6 +3,7 @@ import { describe } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { RELEASED, readAll } from '#test/compatibility/interfaces.ts';
 import { findProgram } from '#test/support/find-program.ts';
+import { shippedStrategy } from '#test/support/installation.ts';
 import { onCluster, testWidths } from './widths.ts';
 
 const PLAN = 'orders-postgresql-primary-nightly';
@@ -15,11 +16,10 @@ const stored = (...files) =>
       one.toJS(),
     ),
   );
-const PLANS = stored(
-  'strategies/statefulsets.yaml',
-  'strategies/postgres-s3.yaml',
-  'strategies/redis-s3.yaml',
-);
+const PLANS = [
+  ...stored('strategies/statefulsets.yaml'),
+  ...['postgres-s3', 'redis-s3'].map(shippedStrategy),
+];
 const BUCKET = `-n shop --source ${SITE}/bucket --dry-run=client --now 2026-12-27T00:00:00Z`;
 
 describe.skipIf(!findProgram('rclone')).each([

@@ -7,6 +7,7 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isKnownAnnotation, KNOWN_LABELS } from '#core/object/known-keys.ts';
 import { readAll } from '#test/compatibility/interfaces.ts';
 import { cronJob } from '#test/store/fixtures.ts';
+import { shippedStrategy } from '#test/support/installation.ts';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
 
 const now = '2027-01-01T00:30:00Z';
@@ -99,12 +100,13 @@ describe.each([
 });
 
 describe('on a Plan whose default retention would delete a Backup', () => {
-  const objects = ['backups', 'strategies/postgres-s3', 'strategies/statefulsets']
+  const objects = ['backups', 'strategies/statefulsets']
     .flatMap((name) =>
       parseAllDocuments(readAll('test/compatibility/released/0.2.0', `${name}.yaml`)).map((one) =>
         one.toJS(),
       ),
     )
+    .concat(shippedStrategy('postgres-s3'))
     .filter(({ metadata }) => !/sessions|redis/.test(metadata.name));
 
   async function plan(field: string, key: string, value?: string, given = objects) {
