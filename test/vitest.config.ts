@@ -76,6 +76,14 @@ export default defineConfig({
     maxWorkers: coresPlus(0),
     sequence: { sequencer: LongestFirst },
     reporters: ['minimal', new ClosingLine(), ...(IS_LONG ? [new Progress()] : [])],
+    // `.ci/run` turns this on for `npm test`. A fault in these rules deletes a Backup, or starts a job too early.
+    coverage: {
+      include: ['src/{core/after,backups/data-loss,backups/retention,backups/driver/cleanup}/**/*.ts'],
+      reporter: [['text', { skipFull: true, maxCols: 160 }], 'json'],
+      reportsDirectory: 'node_modules/.cache/coverage',
+      reportOnFailure: true,
+      thresholds: { 100: true },
+    },
     projects: IS_LONG ? LONG_PROJECTS : USUAL_PROJECTS,
   },
 });
