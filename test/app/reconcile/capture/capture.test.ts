@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { parseCapture } from '#app/session/load/open-capture.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
-import { cronJob, list } from '#test/support/manifests.ts';
+import { cronJob, job, list } from '#test/support/manifests.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import { type CliOverrides, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';

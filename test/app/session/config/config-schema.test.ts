@@ -44,7 +44,7 @@ budgets:
   maxDeletes: 1000000
 retries:
   budget: 20s
-  timeout: " 10 "
+  timeout: " 10s "
 telemetry:
   logFormat: json
   pushgateway: http://user:pw@gateway:9091/base
@@ -62,7 +62,7 @@ const GOOD = [
   'defaults: {}',
   'lease: team-a/x',
   'defaults: {grace: 0s}',
-  'defaults: {grace: "90"}',
+  'defaults: {grace: "0"}',
   'budgets: {maxCreates: 0o17}',
   'selector: ""',
   'selector: on',
@@ -113,7 +113,7 @@ const BAD = [
   'defaults: null',
   'defaults: {timeZone: 1}',
   'defaults: {timezone: UTC}',
-  'defaults: {grace: 90}',
+  'defaults: {grace: -90}',
   'defaults: {grace: 1y}',
   'defaults: {grace: "1,5m"}',
   'defaults: {grace: -5s}',
@@ -133,7 +133,7 @@ const BAD = [
   'lease: {name: a}',
   'retries: 20s',
   'retries: {budget: 500ms}',
-  'retries: {timeout: 10}',
+  'retries: {timeout: true}',
   'retries: {attempts: 3}',
 ];
 
@@ -183,6 +183,7 @@ describe('parseConfig', () => {
     expect(read.diagnostics).toEqual([]);
     const { selector, data: _data, ...config } = read.ok ? read.config : { selector: undefined };
     expect(config).toEqual({
+      warnings: [],
       modes: {
         'etcd-defrag-policy': 'manage',
         'cron-job': 'off',
@@ -220,7 +221,7 @@ describe('parseConfig', () => {
     const read = parseConfig(REGISTRY, 'c.yaml', 'cronJob: observe\n');
     expect(read).toEqual({
       ok: true,
-      config: { data: { cronJob: 'observe' }, modes: { 'cron-job': 'observe' }, retention: {} },
+      config: { data: { cronJob: 'observe' }, warnings: [], modes: { 'cron-job': 'observe' }, retention: {} },
       diagnostics: [],
     });
   });

@@ -1,4 +1,5 @@
 import type { OpenedStore } from '#app/session/ports.ts';
+import { withoutInputs } from '#core/capture/without-inputs.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
@@ -49,9 +50,10 @@ export interface Replay {
 const CONFIG = 'config.json';
 const CAPTURE = 'capture.yaml';
 
-/** The exit code and stdout, which must be identical. */
+/** The exit code and stdout, which must be identical apart from the jobs' inputs, and the numbers of masks that they shift. */
 function told({ code, stdout }: CliResult): string {
-  return `exit ${code}\n${stdout}`;
+  const text = stdout.startsWith('{') ? JSON.stringify(withoutInputs(JSON.parse(stdout)), null, 2) : stdout;
+  return `exit ${code}\n${text.replace(/\(masked \d+\)/g, '(masked)')}`;
 }
 
 const PLANS: readonly (readonly string[])[] = [
