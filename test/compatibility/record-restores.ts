@@ -1,7 +1,7 @@
 /** Records a Backup of PostgreSQL 17, which is compressed with zstd, and a restore of it with each outcome. */
 import assert from 'node:assert/strict';
-import type { RestoreOutcome } from '#backups/restore/restore-outcome.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import type { RestoreOutcome } from '#kubernetes/pods/pod-report.ts';
 import { Database } from '#test/system/strategies/contract/postgres.ts';
 import { startWithRoles } from '#test/system/strategies/postgres-backup.ts';
 import { openCheckout } from './checkout.ts';

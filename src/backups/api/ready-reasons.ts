@@ -13,9 +13,6 @@ export const NO_DATABASE = 'NoDatabase';
 export const QUEUED = 'Queued';
 export const QUEUE_BLOCKED = 'QueueBlocked';
 
-/** In the condition's message, this precedes the reason why the Job's pod does not run. */
-export const NO_READY_POD = ', but has no ready pod: ';
-
 export function isQueueReason(reason: string | undefined): boolean {
   return reason === QUEUED || reason === QUEUE_BLOCKED;
 }

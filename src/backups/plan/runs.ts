@@ -1,3 +1,4 @@
+import { readyMessageOf } from '#backups/api/order-message.ts';
 import { orderPhase } from '#backups/api/order-phase.ts';
 import { backupJobMark } from '#backups/api/queue-mark.ts';
 import { BACKUP_REJECTED, JOB_REJECTED, readyReasonOf, SUPERSEDED } from '#backups/api/ready-reasons.ts';
@@ -45,9 +46,9 @@ export function phaseOf(run: KubeObject): RunPhase {
  * Whether the Ready condition reports a problem. The Job driver appends a Job's problem to the `JobCreated`
  * message.
  */
-function isObstructed({ status }: KubeObject): boolean {
-  const { reason, message } = conditionOf(status, 'Ready') ?? {};
-  if (reason === 'JobCreated') return !String(message).endsWith(' was created');
+function isObstructed(run: KubeObject): boolean {
+  const { reason } = conditionOf(run.status, 'Ready') ?? {};
+  if (reason === 'JobCreated') return readyMessageOf(run).cause !== undefined;
   return /(NotReady|NotFound|Invalid|Rejected|Conflict|Suspended)$/.test(String(reason));
 }
 

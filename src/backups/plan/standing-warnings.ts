@@ -2,24 +2,20 @@
 
 import type { ReadyBackup } from '#backups/api/plan-backups.ts';
 import type { Verification } from '#core/kind/restore-evidence.ts';
+import { type Remark, readRemarks } from '#kubernetes/pods/pod-report.ts';
 
-/** `passphraseWarning` replaces this one, and ends when the passphrase is put back. */
-const OLD_PASSPHRASE = /The passphrase does not decrypt .*? PASSPHRASE_OLD\./;
-/** The estimate in postgres/record.sh. A restore test runs with as many locks as the server has. */
-const FEW_LOCKS = 'A restore in one transaction may run out of locks. Raise max_locks_per_transaction.';
-
-/** In a Backup of several databases, each warning starts with a name. */
-function lockWarnings({ contents, warnings = '' }: ReadyBackup): readonly string[] {
-  const named = (contents?.databases ?? []).map((name) => `${name}: ${FEW_LOCKS}`);
-  const found = named.filter((text) => warnings.includes(text));
-  return found.length === 0 && warnings.includes(FEW_LOCKS) ? [FEW_LOCKS] : found;
+function warningsOf(backup: ReadyBackup | undefined): readonly Remark[] {
+  return readRemarks(backup?.warnings ?? '', backup?.contents?.databases);
 }
 
 /** @param backups newest first */
 export function standingWarnings(backups: readonly ReadyBackup[], test: Verification | undefined): string {
   const passed = test?.result === 'Passed' ? backups.find(({ key }) => key.name === test.backup) : undefined;
-  const refuted = passed ? lockWarnings(passed) : [];
-  return [OLD_PASSPHRASE, ...refuted]
-    .reduce<string>((text, part) => text.replace(part, ''), backups[0]?.warnings ?? '')
+  // A restore test runs with as many locks as the server has.
+  const refuted = warningsOf(passed).flatMap(({ kind, text }) => (kind === 'fewLocks' ? text : []));
+  // `passphraseWarning` replaces the one about the passphrase, and ends when that is put back.
+  return warningsOf(backups[0])
+    .flatMap(({ kind, text }) => (kind === 'oldPassphrase' || refuted.includes(text) ? [] : text))
+    .join('')
     .trim();
 }

@@ -4,10 +4,7 @@ import { orderPhase } from '#backups/api/order-phase.ts';
 import { type ConditionDraft, conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { textMember } from '#core/object/value-at.ts';
-
-/** `partly-changed` includes a restore that could not report its outcome. */
-export const RESTORE_OUTCOMES = ['restored', 'unchanged', 'partly-changed'] as const;
-export type RestoreOutcome = (typeof RESTORE_OUTCOMES)[number];
+import { RESTORE_OUTCOMES, type RestoreOutcome, readPodReport } from '#kubernetes/pods/pod-report.ts';
 
 const TYPE = 'Restored';
 const CONDITIONS: Readonly<Record<RestoreOutcome, Omit<ConditionDraft, 'type'>>> = {
@@ -28,15 +25,6 @@ export function recordedDestination({ status }: KubeObject): string | undefined 
   return textMember(conditionOf(status, TYPE), 'message')?.split(DESTINATION)[1];
 }
 
-/** The harmless failures of the strategies up to 0.5.0. After several databases, they list the restored ones. */
-const RELEASED_UNCHANGED =
-  /container download (exited|cannot start)|(was|were) not changed\.(?!.* Restored: (?!none\.))/;
-
-function outcomeInSentences(message: string): RestoreOutcome {
-  const attempts = message.split(/ Then |; the restore was interrupted/);
-  return attempts.every((one) => RELEASED_UNCHANGED.test(one)) ? 'unchanged' : 'partly-changed';
-}
-
 /** Undefined until the RestoreJob has finished. A failed one is `restored` if its pod was killed after the load. */
 export function restoreOutcomeOf(restoreJob: KubeObject): RestoreOutcome | undefined {
   const { status } = restoreJob;
@@ -47,5 +35,5 @@ export function restoreOutcomeOf(restoreJob: KubeObject): RestoreOutcome | undef
   if (stored !== undefined) return stored;
   if (phase === 'succeeded') return 'restored';
   if (textMember(status, 'startedAt') === undefined) return 'unchanged';
-  return outcomeInSentences(textMember(status, 'message') ?? '');
+  return readPodReport(textMember(status, 'message') ?? '').isHarmless ? 'unchanged' : 'partly-changed';
 }

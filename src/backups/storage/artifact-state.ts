@@ -59,25 +59,6 @@ export function lossText({ observation }: StorageState): string | undefined {
   return observation && LOSS_TEXTS[observation.state];
 }
 
-/** The sentences with which containers report a loss. Released strategies print them, so they must not change. */
-const LOSS_SENTENCES: readonly (readonly [ArtifactState, before: string, after: RegExp])[] = [
-  ['Missing', '', /^(\.roles)? does not exist/],
-  ['Changed', '', /^(\.roles)? (is truncated|does not match its)/],
-  ['Undecryptable', '', /^ is encrypted, but /],
-  ['Undecryptable', 'does not decrypt ', /^\. /],
-];
-
-/** The loss of this artifact that a container's message reports, if any. */
-export function artifactLossInMessage(message: string, uri: string | undefined): ArtifactState | undefined {
-  if (!uri || !message.includes(uri)) return undefined;
-  return LOSS_SENTENCES.find(([, before, after]) =>
-    ` ${message}`
-      .split(` ${before}${uri}`)
-      .slice(1)
-      .some((rest) => after.test(rest)),
-  )?.[0];
-}
-
 /** The later of two observations. A loss wins a tie. */
 export function laterObservation(
   a: Observation | undefined,

@@ -6,7 +6,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { type StartProblem, startProblemText } from '#core/run/start-problem.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
 import type { DoubtRecord } from '#health/history/records.ts';
-import { parseCause } from '#kubernetes/pods/parse-cause.ts';
+import { joinCauses } from '#kubernetes/pods/cause.ts';
 import {
   type Diagnosis,
   isUnhealthyReason,
@@ -76,7 +76,7 @@ function outageDiagnosis({ what, since, cause }: StartProblem, now: Instant): Di
     reason: isLasting ? 'StorageCheckFailed' : 'BackupWarning',
     message: what,
     since,
-    cause: parseCause(cause),
+    cause: joinCauses(cause),
   };
 }
 

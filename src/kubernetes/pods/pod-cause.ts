@@ -16,7 +16,8 @@ import { type Cause, causeText, type ExitPart, plainCause, RESTARTS, withAdvice,
 import { diskAdvice } from './disk-advice.ts';
 import { memoryAdvice } from './memory-advice.ts';
 import { joinLogs } from './parse-cause.ts';
-import { isStrategyPod, withoutOutcome } from './strategy-pod.ts';
+import { readPodReport } from './pod-report.ts';
+import { isStrategyPod } from './strategy-pod.ts';
 
 /** The reason why a run's pod has failed or makes no progress. */
 export interface PodCause {
@@ -166,7 +167,7 @@ function exitCause(
   { name, waiting, ended, end }: ReturnType<typeof containersOf>[number],
 ): Cause {
   const reason = textMember(end, 'reason') ?? 'Error';
-  const message = withoutOutcome(textMember(end, 'message') ?? '');
+  const message = readPodReport(textMember(end, 'message') ?? '').error;
   const exit: ExitPart = {
     kind: 'exit',
     container: name,

@@ -1,22 +1,6 @@
 import { expect, test } from 'vitest';
-import { artifactLossInMessage, isLost, laterObservation } from '#backups/storage/artifact-state.ts';
+import { isLost, laterObservation } from '#backups/storage/artifact-state.ts';
 import { LOST, Series } from '#test/backups/support/series.ts';
-
-const URI = 's3://vault/a.dump';
-
-test.each([
-  [`${URI} does not exist`, 'Missing'],
-  [`${URI}.roles does not exist`, 'Missing'],
-  [`Reading ${URI} failed: ${URI} does not exist`, 'Missing'],
-  [`${URI} is truncated`, 'Changed'],
-  [`${URI} does not match its checksum`, 'Changed'],
-  [`${URI} is encrypted, but no passphrase is set`, 'Undecryptable'],
-  [`The Secret does not decrypt ${URI}. Check it.`, 'Undecryptable'],
-  [`${URI} could not be reached`, undefined],
-  [`${URI}.json does not exist`, undefined],
-])('the message "%s" reports the loss %s', (message, expected) => {
-  expect(artifactLossInMessage(message, URI)).toBe(expected);
-});
 
 test.each([
   [-1, 'Missing'],

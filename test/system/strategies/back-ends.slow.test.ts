@@ -5,13 +5,13 @@ import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { artifactLossInMessage } from '#backups/storage/artifact-state.ts';
 import { readBackupStorage } from '#source/backup-storage.ts';
 import { runContainers, type Secrets } from '#test/cluster/backups/container.ts';
 import { PATH } from '#test/cluster/backups/services.ts';
 import { freePort } from '#test/support/free-port.ts';
 import { podOf } from './pod-of.ts';
 import { describeWith, suiteResources } from './pods.ts';
+import { lossIn } from './reported-loss.ts';
 import {
   BACK_END_PROGRAMS,
   containerSasUrl,
@@ -169,7 +169,7 @@ describeWith(BACK_END_PROGRAMS, 'back ends other than S3', async () => {
     await rclone(azure, 'settier', 'Archive', backup.Artifact.URI.replace(/(.*):\/\//, ':$1:'));
     const result = await backup.download();
     expect(result).toMatchObject(failure(/is in an archive tier. Restore its files/));
-    expect(artifactLossInMessage(result.message, backup.Artifact.URI)).toBeUndefined();
+    expect(lossIn(result.message, backup.Artifact.URI)).toBeUndefined();
   });
 
   test.each([
@@ -221,7 +221,7 @@ describeWith(BACK_END_PROGRAMS, 'back ends other than S3', async () => {
       const backup = backupIn(bucket, keys);
       for (const result of await Promise.all([backup.upload(), backup.check()])) {
         expect(result).toMatchObject(failure(text));
-        expect(artifactLossInMessage(result.message, backup.Artifact.URI)).toBeUndefined();
+        expect(lossIn(result.message, backup.Artifact.URI)).toBeUndefined();
       }
     },
   );

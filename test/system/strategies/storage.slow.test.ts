@@ -6,12 +6,13 @@ import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
-import { type ArtifactState, artifactLossInMessage } from '#backups/storage/artifact-state.ts';
+import type { ArtifactState } from '#backups/storage/artifact-state.ts';
 import { runContainers, type Secrets } from '#test/cluster/backups/container.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
 import { podOf } from './pod-of.ts';
 import { describeWith, suiteResources } from './pods.ts';
+import { lossIn } from './reported-loss.ts';
 
 const sha256 = (bytes: string | Buffer) => createHash('sha256').update(bytes).digest('hex');
 const failure = (message: RegExp) => ({ exitCode: 1, message: expect.stringMatching(message) });
@@ -334,7 +335,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     const files = await first.files();
     const refused = await next('orders-101').upload();
     expect(refused).toMatchObject(failure(advice));
-    expect(artifactLossInMessage(refused.message, first.artifact.URI)).toBeUndefined();
+    expect(lossIn(refused.message, first.artifact.URI)).toBeUndefined();
     expect(await next('orders-101', { encryption: 'off' }).upload()).toMatchObject(failure(/to none/));
     expect(await first.files()).toEqual(files);
 
@@ -390,7 +391,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
       expect(deletion).toMatchObject(failure(/Nothing was deleted\./));
       expect(await old.files()).toHaveLength(4);
       for (const result of [deletion, await newer.download(secrets)])
-        expect(artifactLossInMessage(result.message, newer.artifact.URI), result.message).toBe(state);
+        expect(lossIn(result.message, newer.artifact.URI), result.message).toBe(state);
     },
   );
 
@@ -452,7 +453,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     const secrets = s3({ RCLONE_S3_ENDPOINT: `http://127.0.0.1:${await freePort()}` });
     for (const result of [await backup.check(backup.line(), secrets), await backup.remove(secrets)]) {
       expect(result).toMatchObject(failure(/Cannot list/));
-      expect(artifactLossInMessage(result.message, backup.artifact.URI)).toBeUndefined();
+      expect(lossIn(result.message, backup.artifact.URI)).toBeUndefined();
     }
   });
 
@@ -495,7 +496,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
       await stored('s3', passphrase('of another Plan'), 'orders-eu-101', Namespace);
       const { message } = await backupOn('s3', parameters, Namespace, 'orders-102-manual').upload(secrets);
       expect(message.includes('\nwarning: ')).toBe(warns);
-      expect(artifactLossInMessage(message, first.artifact.URI)).toBe(warns ? 'Undecryptable' : undefined);
+      expect(lossIn(message, first.artifact.URI)).toBe(warns ? 'Undecryptable' : undefined);
     },
   );
 

@@ -22,6 +22,7 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { asObject } from '#core/object/value-at.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { readPodReport } from '#kubernetes/pods/pod-report.ts';
 import { annotated, copyNamed } from './annotated.ts';
 import type { Destination } from './destinations.ts';
 
@@ -50,7 +51,7 @@ function withStorage(
   ]);
   const driverMetadata = { ...asObject(spec.driverMetadata), ...Object.fromEntries(parameters) };
   const changed = { ...backup, spec: { ...spec, strategyRef: strategyRef as JsonObject, driverMetadata } };
-  const hasFailedToDownload = old.uri !== undefined && old.verification?.message?.includes(old.uri);
+  const hasFailedToDownload = readPodReport(old.verification?.message ?? '').artifact(old.uri) !== undefined;
   return annotated(changed, {
     [DELETING_ANNOTATION]: undefined,
     [MANUAL_DELETE_ANNOTATION]: undefined,

@@ -36,6 +36,7 @@ import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts
 import { HOUR } from '#core/time/units.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
+import { readPodReport } from '#kubernetes/pods/pod-report.ts';
 import { newestFirst } from './surplus-jobs.ts';
 
 /** Seconds before a failed delete Job is removed and retried. Its logs are available until then. */
@@ -45,9 +46,6 @@ const MIN_DELETIONS = 10;
 const RECENT = 2 * HOUR;
 /** A Plan keeps this many failed delete Jobs, and starts no deletion while it has them all. */
 const MAX_FAILED = 3;
-
-/** A delete Job prints this if it stopped before changing any data. */
-const UNTOUCHED = 'Nothing was deleted.';
 
 /** The Backups that are being deleted or have expired. */
 export function backupsToDelete({ backups, expired }: BackupGroup): readonly KubeObject[] {
@@ -72,9 +70,9 @@ function seenByJob(
   live: Live,
 ): readonly (readonly [ReadyBackup, Observation])[] {
   if (jobPhase(job) !== 'failed') return [];
-  const cause = failureCause(job, undefined, live);
+  const report = readPodReport(failureCause(job, undefined, live));
   return ready.flatMap((backup) => {
-    const observation = observationIn(cause, jobEnd(job, 'Failed'), backup);
+    const observation = observationIn(report, jobEnd(job, 'Failed'), backup);
     return observation ? [[backup, observation] as const] : [];
   });
 }
@@ -174,7 +172,7 @@ function afterFailure(
 ): BackupDecision {
   const { name } = job.metadata;
   const cause = failureCause(job, causeOnBackup(backup, job), live);
-  const isUntouched = cause.includes(UNTOUCHED);
+  const isUntouched = readPodReport(cause).isNothingDeleted;
   const hasFoundLoss = isUntouched && seenByJob(job, group, live).length > 0;
   const change = orderDelete(JOB, job, 'WorkEnded');
   const isSurplus = failedJobs(group, live).indexOf(job) >= MAX_FAILED;

@@ -9,13 +9,13 @@ import { conditionOf } from '#core/object/condition.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
-import { parseJson } from '#core/object/parse-json.ts';
 import { memberAt, textMember, valueAt } from '#core/object/value-at.ts';
 import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { POD } from '#kubernetes/api/resources.ts';
 import { causeText } from '#kubernetes/pods/cause.ts';
 import { joinLogs, splitLogs } from '#kubernetes/pods/parse-cause.ts';
 import { excerpt, podCause } from '#kubernetes/pods/pod-cause.ts';
+import { type PodReport, readPodReport } from '#kubernetes/pods/pod-report.ts';
 import { hasScript } from './pod-settings.ts';
 
 /** The kubelet truncates termination messages to this length. */
@@ -53,29 +53,22 @@ export function ownPods(pods: readonly KubeObject[], job: KubeObject): readonly 
     .sort((a, b) => compareText(age(a), age(b)));
 }
 
-function successMessages(pods: readonly KubeObject[], job: KubeObject): readonly string[] {
+function successReports(pods: readonly KubeObject[], job: KubeObject): readonly PodReport[] {
   return ownPods(pods, job)
     .filter(({ status }) => textMember(status, 'phase') === 'Succeeded')
     .flatMap(terminationsOf)
     .filter(({ exitCode, message }) => exitCode === 0 && message.length <= MAX_MESSAGE)
-    .map(({ message }) => message);
+    .map(({ message }) => readPodReport(message));
 }
 
-/** Parses the JSON in a termination message, ignoring its lines of text. */
-function reportIn(message: string): Json | undefined {
-  return parseJson(message.replace(/^(warning|note|destination|outcome): .*/gm, ''));
-}
-
-/** Parses the size and checksum from a termination message. */
-function measures(message: string): Omit<BackupArtifact, 'uri'> | undefined {
-  const report = reportIn(message);
-  const sizeBytes = SizeBytes.safeParse(memberAt(report, 'sizeBytes')).data;
-  const checksum = Checksum.safeParse(memberAt(report, 'checksum')).data;
+function measures({ fields }: PodReport): Omit<BackupArtifact, 'uri'> | undefined {
+  const sizeBytes = SizeBytes.safeParse(memberAt(fields, 'sizeBytes')).data;
+  const checksum = Checksum.safeParse(memberAt(fields, 'checksum')).data;
   return (sizeBytes ?? checksum) === undefined ? undefined : omitUndefined({ sizeBytes, checksum });
 }
 
-function firstReport<T>(schema: z.ZodMiniType<T>, messages: readonly string[]): T | undefined {
-  return messages.map((message) => schema.safeParse(reportIn(message)).data).find(Boolean);
+function firstReport<T>(schema: z.ZodMiniType<T>, reports: readonly PodReport[]): T | undefined {
+  return reports.map(({ fields }) => schema.safeParse(fields).data).find(Boolean);
 }
 
 const LOST_CONTENTS = {
@@ -87,16 +80,16 @@ export function backupReportOf(
   pods: readonly KubeObject[],
   job: KubeObject,
 ): BackupReport {
-  const messages = successMessages(pods, job);
+  const reports = successReports(pods, job);
   // A shipped strategy reports what it left out. Without that report, the Backup is not known to be complete.
-  const isReportMissing = messages.length === 0 && hasScript(job, 'contents.sh');
-  const contents = isReportMissing ? LOST_CONTENTS : firstReport(ContentsReport, messages)?.contents;
+  const isReportMissing = reports.length === 0 && hasScript(job, 'contents.sh');
+  const contents = isReportMissing ? LOST_CONTENTS : firstReport(ContentsReport, reports)?.contents;
   return {
     // The first succeeded pod that reports them supplies the size and checksum.
-    artifact: uri === undefined ? undefined : { uri, ...messages.map(measures).find(Boolean) },
+    artifact: uri === undefined ? undefined : { uri, ...reports.map(measures).find(Boolean) },
     warnings: [...shortcomingsOf(contents), reportedLines('warning', pods, job)].join(' ').trim(),
     notes: reportedLines('note', pods, job),
-    dataBytes: firstReport(DataReport, messages)?.dataBytes,
+    dataBytes: firstReport(DataReport, reports)?.dataBytes,
     contents,
   };
 }
@@ -116,35 +109,33 @@ export interface Survey {
 }
 
 export function surveyOf(pods: readonly KubeObject[], job: KubeObject): Survey {
-  const messages = successMessages(pods, job);
+  const reports = successReports(pods, job);
   return {
-    writer: firstReport(WriterReport, messages)?.writer,
-    stored: firstReport(StoredReport, messages)?.stored,
-    otherWriter: firstReport(OtherWriterReport, messages)?.otherWriter,
-    isReportMissing: messages.length === 0 && hasScript(job, 'survey.sh'),
+    writer: firstReport(WriterReport, reports)?.writer,
+    stored: firstReport(StoredReport, reports)?.stored,
+    otherWriter: firstReport(OtherWriterReport, reports)?.otherWriter,
+    isReportMissing: reports.length === 0 && hasScript(job, 'survey.sh'),
   };
 }
 
 export function restoreSecondsOf(pods: readonly KubeObject[], job: KubeObject): number | undefined {
-  const seconds = firstReport(RestoreReport, successMessages(pods, job))?.restoreSeconds;
+  const seconds = firstReport(RestoreReport, successReports(pods, job))?.restoreSeconds;
   return seconds && Math.round(seconds);
 }
 
 /** Returns a storage check's report: one letter per artifact, the initial of its state. */
 export function storageCheckReportOf(pods: readonly KubeObject[], job: KubeObject): string | undefined {
-  return firstReport(CheckReport, successMessages(pods, job))?.artifacts;
+  return firstReport(CheckReport, successReports(pods, job))?.artifacts;
 }
 
-/** Joins the lines that start with this word and a colon. Empty if there are none. */
+/** Joins the warnings or the notes of a success. Empty if there are none. */
 export function reportedLines(
-  word: 'warning' | 'note',
+  kind: 'warning' | 'note',
   pods: readonly KubeObject[],
   job: KubeObject,
 ): string {
-  return successMessages(pods, job)
-    .flatMap((message) => message.split('\n'))
-    .filter((line) => line.startsWith(`${word}: `))
-    .map((line) => line.slice(word.length + 2))
+  return successReports(pods, job)
+    .flatMap((report) => report[`${kind}s`])
     .map(excerpt)
     .join(' ');
 }

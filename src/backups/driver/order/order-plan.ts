@@ -1,10 +1,10 @@
 import { readyReasonOf } from '#backups/api/ready-reasons.ts';
-import type { RestoreOutcome } from '#backups/restore/restore-outcome.ts';
 import type { OrderEnd, OrderFact, OrderPlan, OrderState } from '#core/kind/driver.ts';
 import type { EventDraft, Finding } from '#core/kind/kind.ts';
 import { type PlanDetails, planOf } from '#core/kind/order-parts.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import type { RestoreOutcome } from '#kubernetes/pods/pod-report.ts';
 import type { Order } from './order.ts';
 import {
   type RestoreEnd,

@@ -1,5 +1,6 @@
 import { resolveBackupClass } from '#backups/api/backup-class.ts';
 import { strategyRefOf } from '#backups/api/backup-status.ts';
+import { readOrderMessage } from '#backups/api/order-message.ts';
 import { orderPhase } from '#backups/api/order-phase.ts';
 import { applicationIn, referenceText, type TypedReference } from '#backups/api/reference.ts';
 import { BACKUP, BACKUP_CLASS, JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
@@ -18,15 +19,6 @@ function backupName({ object, status }: Order): string | undefined {
   return textAt(status, 'backupRef', 'name') ?? textAt(object.spec, 'backupRef', 'name');
 }
 
-/** Kubernetes Job failure reasons. If the Job failed, the order's message starts with one of them, or with a container. */
-const JOB_FAILURES = [
-  'BackoffLimitExceeded',
-  'DeadlineExceeded',
-  'FailedIndexes',
-  'MaxFailedIndexesExceeded',
-  'PodFailurePolicy',
-] as const;
-
 interface UsedStrategy {
   readonly ref: TypedReference;
   readonly note: string;
@@ -38,9 +30,8 @@ function hadJob(order: Order, ran: UsedStrategy | undefined, input: DriverInput)
   // This driver creates no Jobs for other drivers' orders.
   if (ran?.ref.apiGroup !== JOB_DRIVER_GROUP) return false;
   if (orderPhase(order.object) === 'succeeded') return true;
-  const message = textMember(order.status, 'message') ?? '';
-  const isOfJob = JOB_FAILURES.some((reason) => message === reason || message.startsWith(`${reason}: `));
-  return isOfJob || [`Job ${order.jobName} `, 'container '].some((start) => message.startsWith(start));
+  const { isJobFailure, jobName } = readOrderMessage(textMember(order.status, 'message'));
+  return isJobFailure || jobName === order.jobName;
 }
 
 /** Returns undefined if the Backup is missing or unreadable. */

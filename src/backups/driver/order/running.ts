@@ -1,4 +1,5 @@
 import type { BackupJobSpec } from '#backups/api/backup-class.ts';
+import { createdMessage } from '#backups/api/order-message.ts';
 import { JOB_REJECTED, readyReasonOf } from '#backups/api/ready-reasons.ts';
 import { BACKUP } from '#backups/api/resources.ts';
 import { createBackupSteps, planTakenBackup, stateOfBackup } from '#backups/driver/backup/backup.ts';
@@ -17,7 +18,6 @@ import {
 import { releaseClaimSteps } from '#backups/driver/job/work-volume.ts';
 import { reportedDestination, reportedOutcome } from '#backups/driver/restore/restore-attempts.ts';
 import { usesActiveLabel } from '#backups/driver/stored/active-backups.ts';
-import type { RestoreOutcome } from '#backups/restore/restore-outcome.ts';
 import { isUndoName } from '#backups/restore/undo-backup.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { DriverInput, OrderFact, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
@@ -29,10 +29,10 @@ import { formatIfSet, type Instant, instant } from '#core/time/instant.ts';
 import { jobPhase, malformedJobStatus } from '#kubernetes/api/job-phase.ts';
 import { isJobStalled } from '#kubernetes/api/job-trouble.ts';
 import { joinLogs, splitLogs } from '#kubernetes/pods/parse-cause.ts';
+import type { RestoreOutcome } from '#kubernetes/pods/pod-report.ts';
 import type { Order } from './order.ts';
 import { eventOf, orderPlan, planFailure, planUnreadable } from './order-plan.ts';
 import {
-  createdMessage,
   JOB_CREATED,
   JOB_SUSPENDED,
   type RestoreEnd,
@@ -89,7 +89,9 @@ function stillRunning(running: RunningOrder, input: OrderInput): OrderPlan {
   const cause = currentCause(job, stored, input);
   // Keep the reason even if the Job has a problem, because all releases rely on it to avoid recreating the Job.
   const reason = isSuspended ? JOB_SUSPENDED : JOB_CREATED;
-  const message = isSuspended ? `Job ${job.metadata.name} is suspended` : createdMessage(order, cause);
+  const message = isSuspended
+    ? `Job ${job.metadata.name} is suspended`
+    : createdMessage(order.jobName, cause);
   // The create arrived although it seemed to fail. The time of the failed attempts is not part of the run.
   const started = readyReasonOf(order) === JOB_REJECTED ? order.now : startOf(running);
   const status = statusOf(order, {
@@ -111,7 +113,7 @@ function stillRunning(running: RunningOrder, input: OrderInput): OrderPlan {
     events: [
       ...(wasJobCreated(order)
         ? []
-        : [eventOf(order, 'Normal', order.kindInfo.started, createdMessage(order))]),
+        : [eventOf(order, 'Normal', order.kindInfo.started, createdMessage(order.jobName))]),
       ...(cause && cause !== stored ? [eventOf(order, 'Warning', 'PodNotReady', message)] : []),
     ],
   });

@@ -1,3 +1,4 @@
+import { createdMessage } from '#backups/api/order-message.ts';
 import {
   annotatedParameters,
   annotatedProblem,
@@ -53,7 +54,7 @@ import {
   planWaiting,
 } from './order-plan.ts';
 import type { RunningOrder } from './running.ts';
-import { createdMessage, JOB_CREATED, orderWithStatus, startedAt, statusOf, statusSteps } from './status.ts';
+import { JOB_CREATED, orderWithStatus, startedAt, statusOf, statusSteps } from './status.ts';
 import { isOfFiles, targetSourceOf } from './target-reads.ts';
 
 /** The result of evaluating an order before any live reads. A plan is already final. */
@@ -235,7 +236,7 @@ function startSteps(order: Order, job: KubeObject): readonly OrderStep[] {
     phase: 'Running',
     // The time in which the Job could not be created is not part of the run.
     startedAt: isRetry ? order.now : undefined,
-    condition: { status: 'False', reason: JOB_CREATED, message: createdMessage(order) },
+    condition: { status: 'False', reason: JOB_CREATED, message: createdMessage(order.jobName) },
   });
   return [
     ...(isRetry ? [] : statusSteps(order, starting)),
@@ -303,11 +304,11 @@ export function planStart(start: StartableOrder, input: OrderInput): OrderPlan {
   const reason = order.kindInfo.started;
   return orderPlan(order, 'started', {
     reason,
-    detail: createdMessage(order),
+    detail: createdMessage(order.jobName),
     facts: [...facts, { label: 'job', text: `${order.jobName}, to be created` }],
     // A Plan would repeat the note for every slot.
     findings: isManualBackup(order) ? cozystackNotes(referents, ['spec', 'backupClassName']) : [],
     steps: startSteps(order, built.job),
-    events: [eventOf(order, 'Normal', reason, createdMessage(order))],
+    events: [eventOf(order, 'Normal', reason, createdMessage(order.jobName))],
   });
 }

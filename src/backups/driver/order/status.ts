@@ -1,14 +1,16 @@
-import { BACKUP_REJECTED, NO_READY_POD, readyReasonOf } from '#backups/api/ready-reasons.ts';
-import { outcomeCondition, type RestoreOutcome } from '#backups/restore/restore-outcome.ts';
+import { readyMessageOf } from '#backups/api/order-message.ts';
+import { BACKUP_REJECTED, readyReasonOf } from '#backups/api/ready-reasons.ts';
+import { outcomeCondition } from '#backups/restore/restore-outcome.ts';
 import type { OrderStep } from '#core/kind/driver.ts';
 import { orderApply } from '#core/kind/order-parts.ts';
-import { isObject, sameValue } from '#core/object/canonical.ts';
+import { sameValue } from '#core/object/canonical.ts';
 import { type ConditionDraft, conditionOf, withCondition } from '#core/object/condition.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { formatTimeField, readTime, timeOf } from '#core/object/time-field.ts';
-import { storedFields, textMember } from '#core/object/value-at.ts';
+import { storedFields } from '#core/object/value-at.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import type { RestoreOutcome } from '#kubernetes/pods/pod-report.ts';
 import type { Order } from './order.ts';
 
 const READY = 'Ready';
@@ -83,22 +85,17 @@ export function statusSteps({ kindInfo, object, status }: Order, fields: JsonObj
 export const JOB_CREATED = 'JobCreated';
 export const JOB_SUSPENDED = 'JobSuspended';
 
-export function createdMessage({ jobName }: Order, cause?: string): string {
-  return `Job ${jobName} was created${cause === undefined ? '' : NO_READY_POD + cause}`;
-}
-
 /** The cause that an earlier tick stored with `createdMessage`. */
 export function storedCause(order: Order): string | undefined {
-  const prefix = createdMessage(order, '');
-  const message = textMember(conditionOf(order.status, READY), 'message');
-  return message?.startsWith(prefix) ? message.slice(prefix.length) : undefined;
+  const { jobName, cause } = readyMessageOf(order);
+  return jobName === order.jobName ? cause : undefined;
 }
 
 /** Whether the status records that the Job existed. If so, it is never recreated. */
 export function wasJobCreated(order: Order): boolean {
-  const condition = conditionOf(order.status, READY);
-  if (!isObject(condition) || typeof condition.message !== 'string') return false;
-  if (condition.reason === BACKUP_REJECTED) return true;
-  const isRecord = condition.reason === JOB_CREATED || condition.reason === JOB_SUSPENDED;
-  return isRecord && condition.message.includes(order.jobName);
+  const reason = readyReasonOf(order);
+  if (reason === BACKUP_REJECTED) return true;
+  return (
+    (reason === JOB_CREATED || reason === JOB_SUSPENDED) && readyMessageOf(order).jobName === order.jobName
+  );
 }

@@ -1,12 +1,11 @@
 /** Combines the outcomes that the pods of a restore have reported. */
 
 import { hasLostPods, ownPods, terminationsOf } from '#backups/driver/job/pod-reports.ts';
-import { RESTORE_OUTCOMES, type RestoreOutcome } from '#backups/restore/restore-outcome.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt, textMember, valueAt } from '#core/object/value-at.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { excerpt } from '#kubernetes/pods/pod-cause.ts';
-import { DESTINATION_LINE, OUTCOME_LINE } from '#kubernetes/pods/strategy-pod.ts';
+import { type RestoreOutcome, readPodReport } from '#kubernetes/pods/pod-report.ts';
 
 function hasFailedDownload({ status }: KubeObject): boolean {
   const download = [memberAt(status, 'initContainerStatuses')]
@@ -17,11 +16,9 @@ function hasFailedDownload({ status }: KubeObject): boolean {
 
 function outcomeOfPod(pod: KubeObject): RestoreOutcome | undefined {
   if (hasFailedDownload(pod)) return 'unchanged';
-  const lines = terminationsOf(pod).flatMap(({ message }) => [...message.matchAll(OUTCOME_LINE)]);
-  const codes = lines.map(([, code]) => code);
+  const codes = terminationsOf(pod).flatMap(({ message }) => readPodReport(message).outcomes);
   // If several containers report, none of them can hide a change.
-  if (new Set(codes).size > 1) return 'partly-changed';
-  return RESTORE_OUTCOMES.find((one) => one === codes[0]);
+  return new Set(codes).size > 1 ? 'partly-changed' : codes[0];
 }
 
 /** The outcome of a finished Job. Undefined if no pod reports one, as with the strategies up to 0.5.0. */
@@ -38,6 +35,6 @@ export function reportedOutcome(pods: readonly KubeObject[], job: KubeObject): R
 /** The destination that the last attempt has resolved. */
 export function reportedDestination(pods: readonly KubeObject[], job: KubeObject): string | undefined {
   const ends = ownPods(pods, job).flatMap(terminationsOf);
-  const text = ends.flatMap(({ message }) => [...message.matchAll(DESTINATION_LINE)]).at(-1)?.[1];
+  const text = ends.flatMap(({ message }) => readPodReport(message).destination ?? []).at(-1);
   return text && excerpt(text);
 }

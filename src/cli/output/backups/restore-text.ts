@@ -1,7 +1,7 @@
 import type { BackupSummary, JudgedSummary, RestoreRow } from '#app/backups/restore/document.ts';
+import { readOrderMessage } from '#backups/api/order-message.ts';
 import { isService } from '#backups/api/reference.ts';
 import { targetArgument } from '#backups/restore/moved-application.ts';
-import { remarksIn } from '#backups/restore/restore-remarks.ts';
 import { writerText } from '#backups/storage/writers.ts';
 import type { CommonFlags } from '#cli/args/flags.ts';
 import { cancelRestoreText, followUp } from '#cli/output/follow-up.ts';
@@ -128,7 +128,7 @@ function resultLines(
   const name = `RestoreJob ${namespace}/${restoreJob}`;
   const explain = followUp(['explain', `restorejob/${restoreJob}`], { ...flags, namespace });
   const details = message ? `: ${message}` : '.';
-  if (state === 'succeeded') return [`${name} succeeded.`, ...remarksIn(message)];
+  if (state === 'succeeded') return [`${name} succeeded.`, ...readOrderMessage(message).remarks];
   if (state === 'failed')
     return [`${name} failed (outcome: ${outcome ?? 'unknown'})${details}`, `For details: ${explain}`];
   if (flags.wait === undefined) return [`${name} was created. To follow it: ${explain}`];

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { NO_READY_POD } from '#backups/api/ready-reasons.ts';
 import { JOB_DRIVER } from '#backups/driver/index.ts';
 import { postponeOverLimit } from '#backups/driver/queue/admission.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
@@ -155,7 +154,7 @@ test.each([
   'behind a Job of %i s with the recorded cause "%s" and %i ready pods, a backup %s',
   (age, cause, count, expected) => {
     const state = status('JobCreated', age);
-    state.conditions[0].message += NO_READY_POD + cause;
+    state.conditions[0].message += `, but has no ready pod: ${cause}`;
     const found = postponement([backupJob(state), batchJob({ ready: count })], {
       pods: JOBS_UNREADABLE.pods,
     });
