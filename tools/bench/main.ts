@@ -13,7 +13,8 @@ import { healthSection } from './health.section.ts';
 import { historySections } from './history.section.ts';
 import { inClusterSection } from './in-cluster.section.ts';
 import { jobsSection } from './jobs.section.ts';
-import { mariadbSection } from './mariadb.section.ts';
+import { largeMariadbSection, mariadbSection } from './mariadb.section.ts';
+import { mongodbSection } from './mongodb.section.ts';
 import { NETWORK_ROWS, networkSection } from './network.section.ts';
 import { postgresSection } from './postgres.section.ts';
 import { postgresPodsSection } from './postgres-pods.section.ts';
@@ -106,6 +107,8 @@ const SECTIONS: readonly Section[] = [
   postgresRestoreSection(size, rounds, baseline),
   postgresPodsSection(size),
   mariadbSection(size, rounds, baseline),
+  largeMariadbSection(size, baseline),
+  mongodbSection(size, rounds, baseline),
   talliesSection(rounds, baseline),
   ...filesSections(size, rounds),
   scaleSection(baseline),

@@ -16,21 +16,23 @@ export async function fillMariadb(server: Server, rows: number): Promise<void> {
   await server.sql('CREATE DATABASE shop');
   for (let table = 0; table < TABLES; table++)
     await server.sql(
-      `CREATE TABLE t${table} (id int PRIMARY KEY, at datetime, customer int, amount decimal(12, 2), code char(32), note text,
-         KEY (customer, at), KEY (at), UNIQUE KEY (code));
+      `CREATE TABLE t${table} (id int PRIMARY KEY, at datetime, customer int, amount decimal(12, 2), code char(32), note text);
        INSERT INTO t${table} SELECT seq, now() - INTERVAL seq SECOND, seq % 1000, seq * 1.37, md5(seq), repeat(md5(seq % 5000), 4)
-         FROM seq_1_to_${rows}`,
+         FROM seq_1_to_${rows};
+       ALTER TABLE t${table} ADD KEY (customer, at), ADD KEY (at), ADD UNIQUE KEY (code)`,
       'shop',
     );
 }
 
 export async function withMariadb<Result>(
-  use: (server: Server, root: string) => Promise<Result>,
+  use: (server: Server, root: string, pid: number) => Promise<Result>,
 ): Promise<Result> {
   const root = await writableDirectory(join(tmpdir(), 'minutehand-mariadb-'));
   let stop = async (): Promise<void> => {};
+  let pid = 0;
   async function start(program: string, args: string[]): Promise<{ readonly stop: () => Promise<void> }> {
     const child = execa(program, args, { reject: false, stdio: 'ignore' });
+    pid = child.pid ?? 0;
     stop = async (): Promise<void> => {
       child.kill('SIGKILL');
       await child;
@@ -39,7 +41,7 @@ export async function withMariadb<Result>(
   }
   try {
     const server = await startServer('mariadb', PATH, { directory: async () => root, start });
-    return await use(server, root);
+    return await use(server, root, pid);
   } finally {
     await stop();
     await rm(root, { recursive: true, force: true });

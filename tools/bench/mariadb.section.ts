@@ -1,10 +1,21 @@
+import { loadavg } from 'node:os';
 import { locate } from '#test/cluster/backups/services.ts';
 import { loginOf, type Server } from '#test/system/strategies/contract/mysql-server.ts';
 import { fillMariadb, mariadbApplication, ROWS, withMariadb } from './mariadb-world.ts';
 import { mebibytes } from './pod-usage.ts';
+import { cpuWithServer } from './postgres-world.ts';
 import { buildsWith, type Measurement, type NamedBuild, type Section } from './section.ts';
 import { podsOf, subjectsOf } from './strategy-pods.ts';
 import { compareInTurns, elapsed } from './turns.ts';
+
+const DUMP = 'mariadb-dump "$@" --single-transaction --databases shop | gzip >"$0"';
+const LOAD = 'gunzip <"$0" | mariadb "$@"';
+/** With their keys, the four tables then have about 1.5 GB. */
+const LARGE_ROWS = 1_200_000;
+
+function runPlain(server: Server, root: string, command: string): Promise<unknown> {
+  return server.run(['bash', '-o', 'pipefail', '-c', command, `${root}/dump`, ...loginOf(server, 'root')]);
+}
 
 async function measure(
   server: Server,
@@ -15,35 +26,72 @@ async function measure(
 ): Promise<readonly Measurement[]> {
   const application = mariadbApplication(server, root);
   const strategies = await Promise.all(builds.map((build) => podsOf(application, build)));
-  const plain = (command: string): Promise<number> =>
-    elapsed(() =>
-      server.run(['bash', '-o', 'pipefail', '-c', command, `${root}/dump`, ...loginOf(server, 'root')]),
-    );
+  const plain = (command: string): Promise<number> => elapsed(() => runPlain(server, root, command));
   const backups = await compareInTurns('backup', rounds, {
-    'mariadb-dump and gzip': () =>
-      plain('mariadb-dump "$@" --single-transaction --databases shop | gzip >"$0"'),
+    'mariadb-dump and gzip': () => plain(DUMP),
     ...subjectsOf(strategies, 'template'),
   });
   for (const { subject, artifactBytes } of strategies)
     say(`${subject}: artifact of ${mebibytes(artifactBytes())}`);
   const restores = await compareInTurns('restore', rounds, {
-    'gunzip and mariadb': () => plain('gunzip <"$0" | mariadb "$@"'),
+    'gunzip and mariadb': () => plain(LOAD),
     ...subjectsOf(strategies, 'restoreTemplate'),
   });
   return [...backups, ...restores];
 }
 
+function sectionOn(
+  name: string,
+  rows: number,
+  take: (
+    server: Server,
+    root: string,
+    pid: number,
+    say: (line: string) => void,
+  ) => Promise<readonly Measurement[]>,
+): Section {
+  return {
+    name,
+    async run(say) {
+      if (!['mariadbd', 'rclone', 'busybox'].every((program) => locate(program))) {
+        say('skipped, because it needs MariaDB, rclone and busybox');
+        return [];
+      }
+      return withMariadb(async (server, root, pid) => {
+        await fillMariadb(server, Math.ceil(rows));
+        return take(server, root, pid, say);
+      });
+    },
+  };
+}
+
 /** Leaves out the storage. Targets: 0.75 times the plain tools for a backup, and 1.1 times for a restore. */
-export const mariadbSection = (size: number, rounds: number, baseline: string | undefined): Section => ({
-  name: 'mariadb',
-  async run(say) {
-    if (!['mariadbd', 'rclone', 'busybox'].every((name) => locate(name))) {
-      say('skipped, because it needs MariaDB, rclone and busybox');
-      return [];
+export const mariadbSection = (size: number, rounds: number, baseline: string | undefined): Section =>
+  sectionOn('mariadb', ROWS * size, (server, root, _, say) =>
+    measure(server, root, buildsWith(baseline), rounds, say),
+  );
+
+/** One restore each, under the default buffer pool. Target: half of the plain tools' elapsed time. */
+export const largeMariadbSection = (size: number, baseline: string | undefined): Section =>
+  sectionOn('mariadb-large', LARGE_ROWS * size, async (server, root, pid, say) => {
+    const application = mariadbApplication(server, root);
+    const strategies = await Promise.all(buildsWith(baseline).map((build) => podsOf(application, build)));
+    await runPlain(server, root, DUMP);
+    for (const { run } of strategies) await run('template');
+    const bytes = await server.sql(
+      "SELECT sum(file_size) FROM information_schema.innodb_sys_tablespaces WHERE name LIKE 'shop/%'",
+    );
+    say(`tables of ${mebibytes(Number(bytes))}`);
+    const subjects = {
+      'gunzip and mariadb': () => elapsed(() => runPlain(server, root, LOAD)),
+      ...subjectsOf(strategies, 'restoreTemplate'),
+    };
+    const measurements: Measurement[] = [];
+    for (const [subject, restore] of Object.entries(subjects)) {
+      const before = cpuWithServer(pid);
+      const runs = [await restore()];
+      const note = `CPU ${cpuWithServer(pid) - before} ms with the server, load ${loadavg()[1]?.toFixed(1)}`;
+      measurements.push({ scenario: 'restore', subject, items: 1, runs, note });
     }
-    return withMariadb(async (server, root) => {
-      await fillMariadb(server, Math.ceil(ROWS * size));
-      return measure(server, root, buildsWith(baseline), rounds, say);
-    });
-  },
-});
+    return measurements;
+  });

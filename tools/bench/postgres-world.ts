@@ -62,11 +62,17 @@ export interface Sample {
   readonly wall: number;
 }
 
-/** The CPU milliseconds of a process's children that have ended. */
-export function childrenCpu(pid: string): number {
+/** Adds a user time in /proc/PID/stat, counted from the field after the name, and the system time that follows it. */
+function cpuField(pid: string | number, field: number): number {
   const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];
-  return (Number(fields[13]) + Number(fields[14])) * 10;
+  return (Number(fields[field]) + Number(fields[field + 1])) * 10;
 }
+
+/** The CPU milliseconds of a process's children that have ended. */
+export const childrenCpu = (pid: string): number => cpuField(pid, 13);
+
+/** The CPU milliseconds of the clients that have ended, and of a server with one process. */
+export const cpuWithServer = (pid: number): number => childrenCpu('self') + cpuField(pid, 11);
 
 export async function dropCopies(server: Postgres): Promise<void> {
   await server.sql(

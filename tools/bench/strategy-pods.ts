@@ -33,6 +33,8 @@ export type Template = 'template' | 'verifyTemplate' | 'restoreTemplate';
 interface PodRun {
   readonly user?: string;
   readonly check?: string;
+  /** Gives milliseconds. Default: the elapsed time. */
+  readonly clock?: () => number;
   /** Gets the pod's working directory before the pod starts. Returns a function that is called after its end. */
   readonly watch?: (directory: string) => () => void;
 }
@@ -40,7 +42,7 @@ interface PodRun {
 /** The pods of one build's strategy. A test or a restore reads that build's latest backup. */
 export interface StrategyPods {
   readonly subject: string;
-  /** Returns the elapsed milliseconds of the database's container, which leave out the storage. */
+  /** Returns the milliseconds of the database's container, which leave out the storage. */
   readonly run: (template: Template, options?: PodRun) => Promise<number>;
   /** The pod that would follow the latest backup. */
   readonly render: (template: Template) => PodSpec;
@@ -89,23 +91,24 @@ export async function podsOf(
   async function runPod(
     pod: PodSpec,
     work: string,
-    user: string | undefined,
+    { user, clock = () => performance.now() }: PodRun,
   ): Promise<{ readonly milliseconds: number; readonly message: string }> {
     // With a signal, a container has its own process 1, which also collects the CPU time of a test's server.
     const image = { path, work, signal: new AbortController().signal };
     let milliseconds = 0;
     let message = '';
     for (const container of pod.containers) {
-      const start = performance.now();
+      const start = clock();
       const [result] = await runContainers({ ...pod, containers: [container] }, secrets(user), claims, image);
       if (result?.exitCode !== 0) throw new Error(JSON.stringify(result));
-      if (!container.image.includes('rclone')) milliseconds += performance.now() - start;
+      if (!container.image.includes('rclone')) milliseconds += clock() - start;
       message = result.message;
     }
     return { milliseconds, message };
   }
 
-  async function run(template: Template, { user, check, watch }: PodRun = {}): Promise<number> {
+  async function run(template: Template, options: PodRun = {}): Promise<number> {
+    const { check, watch } = options;
     if (template === 'template') {
       await rm(join(claims.backups, 'shop'), { recursive: true, force: true });
       uid = randomUUID();
@@ -113,7 +116,7 @@ export async function podsOf(
     if (dataOf) claims.data = dataOf(template);
     const work = await writableDirectory(join(root, 'work-'));
     const stop = watch?.(work);
-    const { milliseconds, message } = await runPod(render(template, check), work, user).finally(stop);
+    const { milliseconds, message } = await runPod(render(template, check), work, options).finally(stop);
     await rm(work, { recursive: true });
     if (template === 'template') {
       const report = JSON.parse(message);

@@ -2133,6 +2133,8 @@ strategies:
       - mysql/grantees.sh
       - mysql/index.awk
       - mysql/journal.sh
+      - mysql/keys.awk
+      - mysql/keys.sh
       - mysql/lines.awk
       - mysql/lines.sh
       - mysql/lock.sh
@@ -2701,6 +2703,8 @@ strategies:
       - mysql/grantees.sh
       - mysql/index.awk
       - mysql/journal.sh
+      - mysql/keys.awk
+      - mysql/keys.sh
       - mysql/lines.awk
       - mysql/lines.sh
       - mysql/lock.sh

@@ -34,10 +34,17 @@ list_databases() { # TIMESTAMP from before the dump
   fi
 }
 
+# mongodump --gzip would take about twice the CPU time, for about 15% fewer bytes.
+write_archive() { # OPTION...
+  if try_tool mongodump --archive "$@" | gzip -1 >archive 2>log.gzip; then return 0; fi
+  if [ -s log.gzip ]; then mv log.gzip log; fi
+  return 1
+}
+
 dump_with_oplog() {
   local start cause
   start=$(await_usable_entry)
-  if try_tool mongodump --archive --gzip --oplog >archive; then
+  if write_archive --oplog; then
     if list_databases "$start" >names 2>log.oplog; then return 0; fi
     mv log.oplog log
   fi
@@ -55,7 +62,7 @@ dump_server() {
     record oplog
   else
     has_moment=false
-    run_tool mongodump --archive --gzip >archive
+    write_archive || fail_with_log mongodump
     logged_databases 'done dumping' >names
   fi
 }

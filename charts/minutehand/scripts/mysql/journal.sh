@@ -79,6 +79,7 @@ require_own_journal() {
 put_back() {
   local db=$1
   sql_in "$db" "SELECT script FROM $JOURNAL" >script || return
+  end_key_builds "$db"
   sql_in "$db" <script
 }
 

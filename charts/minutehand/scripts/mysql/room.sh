@@ -4,7 +4,7 @@
 #
 # Reads: stated_capacity, declared_capacity and UNKNOWN_CAPACITY from shared/capacity.sh, DATABASE, engine, and
 # ./index and MIB from archive.sh
-# Leaves: fresh statistics of the tables, if the user cannot see the sizes of their files
+# Leaves: has_room_to_repeat, and fresh statistics of the tables, if the user cannot see the sizes of their files
 
 USER_TABLES="FROM information_schema.tables WHERE table_schema NOT IN ('information_schema', 'performance_schema')"
 
@@ -82,6 +82,8 @@ check_room() {
   used=$(used_bytes "$has_log")
   needed=$(needed_bytes "$has_log")
   missing=$((used + needed - capacity))
+  # A load that is repeated replaces its tables, but writes its binary log again.
+  has_room_to_repeat=$((missing + has_log * $(indexed text) * 5 / 4 <= 0))
   if ((missing > 0)); then
     fail "The restore needs about $((needed / MIB)) MiB." \
       "The server uses about $((used / MIB)) of $((capacity / MIB)) MiB," \

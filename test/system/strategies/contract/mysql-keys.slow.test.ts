@@ -1,0 +1,172 @@
+/** A table that is larger than the buffer pool gets its secondary keys after its rows. */
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { locate } from '#test/cluster/backups/services.ts';
+import { until } from '#test/cluster/support/until.ts';
+import { IS_LONG } from '#test/support/test-length.ts';
+import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
+import { succeeds } from './contract.ts';
+import { APP } from './mysql-cases.ts';
+import { prepareShop, requireKeys } from './mysql-engine.ts';
+import { AWKWARD, CHILD, creationOf, PLAIN, POOL, type Table } from './mysql-key-tables.ts';
+import { type Format, imagePath, MISSING_MYSQL, PASSWORD, type Server, startServer } from './mysql-server.ts';
+import { ChartSite, statefulSet } from './site.ts';
+
+const REPEATED = 'loaded again';
+/** Turns the build of the keys into one that takes many minutes. */
+const SLOW_BUILD = '/#keys add/s/INPLACE/COPY, ADD slow int DEFAULT (length(sha2(repeat(v, 30000), 512)))/';
+
+async function prepare(format: Format) {
+  const resources = await suiteResources();
+  const path = await imagePath(format, await resources.directory());
+  const start = (options: string[] = [], using = resources) =>
+    startServer(format, path, using, [POOL, ...options]);
+
+  /** Backs up the usual database with these tables, and then changes it. */
+  async function given(server: Server, tables: readonly Table[], more = '') {
+    const shop = await prepareShop(server, APP);
+    await shop.sql(creationOf(tables) + more);
+    // With a capacity, the check of the room would analyze tables too.
+    const setup = { ...shop.setup, application: statefulSet() };
+    const site = await ChartSite.open(setup, await resources.directory());
+    succeeds(await site.take());
+    const sums = tables.map(
+      ([name]) => `SELECT count(*), sum(crc32(concat_ws(',', id, code, v, n))) FROM \`${name}\`;`,
+    );
+    const state = async (of = server) => [
+      ...(await of.stateWith('--where=1 LIMIT 20')),
+      await of.sql(sums.join(''), 'shop'),
+    ];
+    const original = await state();
+    await shop.sql('UPDATE y_plain SET v = NULL WHERE id > 17000');
+    const analyzed = async () =>
+      Number((await server.sql("SHOW GLOBAL STATUS LIKE 'Com_analyze'")).split('\t')[1]);
+    return {
+      ...shop,
+      site,
+      state,
+      /** Returns the log, and the number of tables that got their keys after their rows. */
+      async restoresExactly() {
+        const before = await analyzed();
+        const result = await site.restoreNewest();
+        succeeds(result);
+        expect(await state()).toEqual(original);
+        const checks = await shop.sql(tables.map(([name]) => `CHECK TABLE \`${name}\`;`).join(''));
+        expect(checks.match(/\tstatus\tOK$/gm), checks).toHaveLength(tables.length);
+        return { output: result.output, late: (await analyzed()) - before };
+      },
+      /** Passes the statements of the load through a sed program. */
+      async editLoad(program: string) {
+        const bin = await resources.directory();
+        const awk = `#!/bin/bash
+          [[ $* == *mysql/rewrite.awk* ]] || exec ${locate('awk')} "$@"
+          ${locate('awk')} "$@" | sed "${program}"`;
+        await writeFile(join(bin, 'awk'), awk, { mode: 0o755 });
+        site.setup = { ...setup, image: { path: `${bin}:${path}` } };
+      },
+    };
+  }
+  return { resources, start, given };
+}
+
+async function define(format: Format) {
+  const { start, given } = await prepare(format);
+  const server = await start();
+  const ofEngine = AWKWARD.filter(([, , , only = format]) => only === format);
+
+  test.each(IS_LONG ? [['awkward', ofEngine]] : [['related', [PLAIN, CHILD]]])(
+    '%s tables restore exactly, and their foreign keys work',
+    async (_, tables: Table[]) => {
+      const trigger = 'CREATE TRIGGER zero BEFORE INSERT ON y_plain FOR EACH ROW SET NEW.n = 0';
+      const shop = await given(server, tables, format === 'mariadb' ? trigger : '');
+      expect(await shop.restoresExactly()).toEqual({
+        output: expect.not.stringContaining(REPEATED),
+        late: tables.filter(([, isLate]) => isLate).length,
+      });
+      await expect(shop.sql("INSERT INTO b_child VALUES (20000, '', '', 1)")).rejects.toThrow('1452');
+    },
+  );
+  if (!IS_LONG) return;
+
+  test.each(['SIGKILL', 'SIGTERM'])('after %s during the build of a key, nothing is lost', async (signal) => {
+    const shop = await given(server, [PLAIN]);
+    const [old, { setup }, stop] = [await shop.state(), shop.site, new AbortController()];
+    const builds = () =>
+      server.sql("SELECT id FROM information_schema.processlist WHERE info LIKE 'ALTER % ADD slow %'");
+    await shop.editLoad(SLOW_BUILD);
+    const result = shop.site.restoreNewest({}, stop.signal);
+    await until('the build runs', async () => (await builds()) || undefined, 120_000);
+    stop.abort(signal === 'SIGTERM' ? signal : undefined);
+    if (signal === 'SIGTERM') {
+      expect(await result).toMatchObject({ outcome: 'unchanged' });
+      expect(await shop.state()).toEqual(old);
+    } else {
+      expect(await result).toMatchObject({ outcome: 'partly-changed' });
+      expect(await builds()).not.toBe('');
+    }
+    shop.site.setup = setup;
+    expect((await shop.restoresExactly()).late).toBe(1);
+    expect(await builds()).toBe('');
+  });
+
+  test('if a definition differs after the build, the dump is loaded again', async () => {
+    const shop = await given(server, [PLAIN]);
+    await shop.editLoad('/#keys add/s/ADD UNIQUE KEY/ADD KEY/');
+    expect((await shop.restoresExactly()).output).toMatch(/loaded again.*a definition has changed/);
+  });
+
+  test('a load that fails for another reason is not repeated', async () => {
+    const shop = await given(server, [PLAIN], 'CREATE TABLE zz (n int); DROP TABLE `without key`');
+    const old = await shop.state();
+    await requireKeys(shop);
+    const { outcome, output } = await shop.site.restoreNewest();
+    expect(outcome).toBe('unchanged');
+    expect(output).toContain('The dump does not load');
+    expect(output).not.toContain(REPEATED);
+    expect(await shop.state()).toEqual(old);
+  });
+}
+
+async function defineFullDisk(format: Format) {
+  const { resources, start, given } = await prepare(format);
+
+  test('with a tmpdir that is too small for the sort, the dump is loaded again', async () => {
+    const small = await resources.directory();
+    const mount = ['-m', 'sh', '-c', 'mount -t tmpfs -o size=5m none "$0" && exec "$@"', small];
+    const server = await start([`--tmpdir=${small}`], {
+      ...resources,
+      start: (program, words) => resources.start('unshare', [...mount, program, ...words]),
+    });
+    const shop = await given(server, [PLAIN, CHILD]);
+    expect((await shop.restoresExactly()).output).toMatch(/loaded again.*ERROR/);
+  });
+}
+
+async function defineReplica() {
+  const { start, given } = await prepare('mariadb');
+
+  test('a replica gets the same tables', async () => {
+    const primary = await start(['--log-bin=binlog', '--log-bin-trust-function-creators', '--server-id=1']);
+    const replica = await start(['--server-id=2']);
+    await replica.sql(`CHANGE MASTER TO MASTER_HOST = '127.0.0.1', MASTER_PORT = ${primary.port},
+      MASTER_USER = 'root', MASTER_PASSWORD = '${PASSWORD}'; START REPLICA`);
+    // A replica disables the events that it receives.
+    const shop = await given(primary, [PLAIN, CHILD], 'DROP EVENT nightly');
+    expect((await shop.restoresExactly()).late).toBe(2);
+    const position = await primary.sql('SELECT @@gtid_binlog_pos');
+    expect(await replica.sql(`SELECT master_gtid_wait('${position}', 120)`)).toBe('0');
+    expect(await shop.state(replica)).toEqual(await shop.state());
+  });
+}
+
+const MARIADB = ['mariadbd', 'helm'];
+describeWith(MARIADB, 'keys after rows on MariaDB', () => define('mariadb'));
+if (IS_LONG) {
+  const MYSQL = [...MISSING_MYSQL, 'helm'];
+  const root = process.getuid() === 0 ? ['unshare'] : ['the user root'];
+  describeWith(MYSQL, 'keys after rows on MySQL', () => define('mysql'));
+  describeWith([...MARIADB, ...root], 'a full disk on MariaDB', () => defineFullDisk('mariadb'));
+  describeWith([...MYSQL, ...root], 'a full disk on MySQL', () => defineFullDisk('mysql'));
+  describeWith(MARIADB, 'keys after rows with a replica', defineReplica);
+}
