@@ -27,6 +27,7 @@ function excludesMore({ contents: earlier }: RestorePoint, { contents: later }: 
 }
 
 const bytesOf = ({ contents }: RestorePoint): number => contents?.liveBytes ?? 0;
+/* v8 ignore next -- only Backups of files are compared */
 const countOf = ({ contents }: RestorePoint): number => contents?.files?.count ?? 0;
 
 /** Below these floors, a lock file or a cleared log would halve an amount. */

@@ -78,6 +78,7 @@ function lowPointsUpTo(backup: ReadyBackup): readonly LowPoint[] {
 
 /** The minimum at each position. */
 function lowerOf(a: Tally, b: Tally): Tally {
+  /* v8 ignore next -- the slice ends where b does */
   return a.slice(0, b.length).map((rows, index) => Math.min(rows, b[index] ?? 0));
 }
 

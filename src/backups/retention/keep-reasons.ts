@@ -66,6 +66,7 @@ function keptByRule(group: Backups, rule: GfsRule): readonly KeptBackups[] {
  * expire by the rule's largest count, and not by its periods.
  */
 function keptAsManual(group: Backups, rule: GfsRule, { now }: KeepContext): KeptBackups {
+  /* v8 ignore next -- a rule leaves out the counts that it lacks */
   const count = Math.max(...Object.values(rule).map((one) => one ?? 0));
   const recent = group.filter((one) => now - one.takenAt < WEEK);
   const manual = recent.filter((one) => !isScheduledBackup(one) && !isUndoBackup(one));

@@ -59,3 +59,19 @@ test.each([
   const [{ annotations }] = backupCorrections(plan, backups, NOW);
   expect(annotations).toEqual(names.map((name) => `minutehand.dev/${name}`));
 });
+
+const undated = (s) => s.nights(1).patchNewest('spec', { takenAt: undefined });
+
+test.each([
+  [
+    'a Plan with a creation time',
+    '03-01T04:00:01',
+    (s) => s.patch(s.plan, 'metadata', { creationTimestamp: AT }),
+  ],
+  ['a Plan without one', '03-02T12:00:01', (s) => s],
+  ['two Backups without a date', '03-02T12:00:01', (s) => undated(undated(s))],
+])('after %s, a first Backup from the future gets the time %s', (_title, time, before) => {
+  const { plan, backups } = before(new Series()).setTime(FUTURE).nights(1);
+  const replacements = backupCorrections(plan, backups, NOW).flatMap((one) => one.replacement ?? []);
+  expect(replacements.map(({ takenAt }) => formatInstant(takenAt))).toEqual([`2027-${time}Z`]);
+});

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { expiredBackups, judgeApplications } from '#backups/retention/verdict.ts';
 import { KEEP_REASONS, VERDICTS } from '#backups/retention/verdict-codes.ts';
 import { AT, FAILED, LOST, PASSED, Series, TERMINATING } from '#test/backups/support/series.ts';
 
@@ -476,4 +477,35 @@ test('with any sizes, no deletion adds a loss, makes one severe, opens one again
   });
   await fc.assert(property, { numRuns: 25 });
   expect(deletions).toBeGreaterThan(100);
+});
+
+const keptFor = (series: Series) => series.judge().verdicts.map((one) => one.keptFor.join());
+
+test('the first Backup after a rename is kept for a dip', () => {
+  const series = new Series({ retention: 'latest=1' }).nights(1).retarget({ name: 'new' }).nights(2, HALVED);
+  expect(keptFor(series)).toEqual(['latest', 'dip']);
+});
+
+test('after a rebuild, a restored undo Backup stays as long as an inherited one does', () => {
+  const series = new Series({ retention: 'latest=1' }).nights(1).undo().rebuild().restore(-1).own().nights(9);
+  expect(keptFor(series).at(-2)).toBe('comparison');
+});
+
+test('a failed test without a message is an objection', () => {
+  const verification = JSON.stringify({ result: 'Failed', requestedAt: AT, completedAt: AT });
+  expect(new Series().nights(1, { verification }).judge().verdicts[0].objection).toBe(
+    'failed its restore test',
+  );
+});
+
+test('without its Plan, a loss is found and nothing expires', () => {
+  const { backups, input } = new Series({ retention: 'latest=1' }).nights(3).nights(1, EMPTY);
+  expect(judgeApplications(backups, undefined, input)).toMatchObject([
+    { losses: [{ isOpen: true }], expired: [] },
+  ]);
+});
+
+test('a Plan without Backups has none that expire', () => {
+  const { plan, input } = new Series({ retention: 'latest=1' });
+  expect(expiredBackups(plan, input)).toEqual([]);
 });

@@ -40,6 +40,7 @@ export type Cleanups = ReadonlyMap<string, number>;
  */
 export function cleanupsFor(starting: readonly KubeObject[], awaited: readonly KubeObject[]): Cleanups {
   const causes = [...starting, ...awaited.filter(isFinishedOwnJob)];
+  /* v8 ignore next -- orders and Jobs have a namespace */
   const namespaces = causes.map(({ metadata }) => metadata.namespace ?? '').sort();
   const limits = new Map<string, number>();
   for (const [namespace, { length }] of Map.groupBy(namespaces, String))
@@ -92,6 +93,7 @@ function surplusIn(namespace: string, input: OrderInput): readonly KubeObject[] 
 /** Requests the Backups of a test's or check's Plan, if the tick has not read the one that owns the Job. */
 function ownerReads(job: KubeObject, { referents }: DriverInput): readonly LabelledReference[] {
   const { namespace = '' } = job.metadata;
+  /* v8 ignore next -- an own Job has a controller */
   const { name = '' } = controllerOf(job) ?? {};
   if (!isTestOrCheck(job) || referents.find(BACKUP, namespace, name).state !== 'unreadable') return [];
   return [{ type: BACKUP, namespace, labels: { [PLAN_LABEL]: planOfRunName(name) } }];
@@ -122,6 +124,7 @@ export function awaitedJobsOf(backup: KubeObject, live: Live): readonly KubeObje
 /** The Backup of a test or check, if it no longer waits for that Job. */
 function backupWithResult(job: KubeObject, input: OrderInput): KubeObject | undefined {
   const { namespace = '', name } = job.metadata;
+  /* v8 ignore next -- an own Job has a controller */
   const found = input.referents.find(BACKUP, namespace, controllerOf(job)?.name ?? '');
   const listed = ownerReads(job, input).map(input.live.labelled).flatMap(objectsIfRead);
   const candidates = found.state === 'found' ? [found.object] : listed;
@@ -131,6 +134,7 @@ function backupWithResult(job: KubeObject, input: OrderInput): KubeObject | unde
 
 /** A tick may not have read a BackupJob that has succeeded. Its name then gives its Plan. */
 function orderOfJob(job: KubeObject, { referents }: DriverInput): KubeObject {
+  /* v8 ignore next -- an own Job has a controller */
   const { apiVersion = '', kind = '', name = '' } = controllerOf(job) ?? {};
   const { namespace = '' } = job.metadata;
   const { type } = kind === RESTORE_ORDER.type.kind ? RESTORE_ORDER : BACKUP_ORDER;

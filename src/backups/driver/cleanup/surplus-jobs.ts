@@ -44,6 +44,7 @@ export function newestFirst(jobs: readonly KubeObject[]): readonly KubeObject[] 
 
 /** The Job's Plan, or else its owner. Only names are used, because a tick may not have read the owner. */
 function seriesOf(job: KubeObject): string {
+  /* v8 ignore next -- an own Job has a controller */
   const { kind, name = '' } = controllerOf(job) ?? {};
   return modeOf(job) !== 'restore' && RUN_SUFFIX.test(name) ? planOfRunName(name) : `${kind}/${name}`;
 }

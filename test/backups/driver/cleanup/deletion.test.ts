@@ -52,15 +52,20 @@ class Site extends Series {
     return this;
   }
 
-  plans({ unreadable = undefined, maxDeletes = undefined, others = [] } = {}) {
+  plans({ unreadable = undefined, maxDeletes = undefined, others = [], isPartial = false } = {}) {
     const objects = [...this.objects, ...this.jobs, ...others, STRATEGY];
     const input = inputOf({ objects, now: this.time, unreadable: unreadable && [`${GROUP}/${unreadable}`] });
     function labelled({ type }) {
       if (type.kind === unreadable) return { state: 'unreadable', reason: '403' };
       return { state: 'read', objects: objects.filter(({ kind }) => kind === type.kind) };
     }
+    const inNamespace = (type, namespace) =>
+      isPartial && type.kind === 'Backup'
+        ? { state: 'unreadable', reason: 'too many' }
+        : input.referents.inNamespace(type, namespace);
+    const referents = { ...input.referents, inNamespace };
     return planBackups(
-      { ...input, settings: { ...input.settings, maxDeletes }, live: { labelled } },
+      { ...input, referents, settings: { ...input.settings, maxDeletes }, live: { labelled } },
       new Map(),
     );
   }
@@ -84,6 +89,7 @@ test.each([
   ['is marked, and its Plan is suspended', [], (s) => marked(s).annotate({ suspend: 'true' })],
   ['is marked, and its Plan is invalid', [], (s) => marked(s).annotate({ retention: 'some' })],
   ['is marked, and the budget is 0', [], marked, { maxDeletes: 0 }],
+  ['is marked, and only some Backups were read', [], marked, { isPartial: true }],
   ['is marked, and Jobs are unreadable', [], marked, { unreadable: 'Job' }],
   ['is marked, and Plans are unreadable', [], marked, { unreadable: 'Plan' }],
   ['is marked, and RestoreJobs are unreadable', [], marked, { unreadable: 'RestoreJob' }],
@@ -97,6 +103,14 @@ test.each([
   ['has a complete Job', ['delete Backup'], (s) => marked(s).job('Complete')],
   ['has a Job that failed just under an hour ago', [], (s) => marked(s).job('Failed', { age: 3599 })],
   ['has a Job that failed an hour ago', ['remove Job'], (s) => marked(s).job('Failed', { age: 3600 })],
+  [
+    'has a Job that failed at an unknown time',
+    ['remove Job'],
+    (s) =>
+      marked(s)
+        .job('Failed')
+        .patch(s.jobs[0], 'status', { conditions: [{ type: 'Failed', status: 'True' }] }),
+  ],
   [
     'has a failed Job that is terminating',
     [],
@@ -188,4 +202,32 @@ test('of four failed Jobs, only the oldest is removed before its retry', () => {
     '',
     '',
   ]);
+});
+
+test("an unreadable time in the delete command's mark counts as long ago", () => {
+  expect(new Site().nights(1, { 'manual-delete': 'soon' }).plans()[0].state).toBe('waiting');
+});
+
+test('a delete Job whose pod does not start blocks the deletion, with its cause', () => {
+  const site = marked(new Site()).job('Complete', { metadata: { uid: 'job' } });
+  site.jobs[0].status = { startTime: AT, active: 1 };
+  site.backups[0].metadata.annotations['minutehand.dev/job-cause'] = 'job no node has room';
+  expect(site.plans()[0]).toMatchObject({
+    reason: 'DeleteBlocked',
+    detail: expect.stringContaining('no node has room'),
+  });
+});
+
+test('a rejected delete Job gives a warning', () => {
+  const { failed } = marked(new Site()).plans()[0].steps[0];
+  expect(failed('over quota')).toMatchObject({
+    type: 'Warning',
+    reason: 'DeleteBlocked',
+    note: 'over quota',
+  });
+});
+
+test('a failed Job is removed even if it has changed since it was read', () => {
+  const site = marked(new Site()).job('Failed', { age: 3600 });
+  expect(site.plans()[0].steps[0].isStill({ ...site.jobs[0], status: {} })).toBe(true);
 });

@@ -65,3 +65,11 @@ test('of two restores that ended in one second, the first by name is deleted', (
   const change = (s) => s.patch(s.restores[0], 'status', { completedAt: s.time });
   expect(pruned('Succeeded Succeeded', { change })).toEqual([0]);
 });
+
+test('a restore without a completion time is as old as its object', () => {
+  const change = (s) =>
+    s
+      .patch(s.restores[1], 'status', { completedAt: undefined })
+      .patch(s.restores[1], 'metadata', { creationTimestamp: '2027-01-01T00:00:00Z' });
+  expect(pruned('Succeeded Succeeded', { change })).toEqual([1]);
+});

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { checkExpiry } from '#backups/driver/cleanup/self-check.ts';
+import { GROUP, inputOf } from '#test/backups/driver/support/given.ts';
 import { FAILED, LOST, PASSED, Series, TERMINATING } from '#test/backups/support/series.ts';
 
 const KEPT = 'a Backup that its retention keeps';
+const UNKNOWN = 'a Backup that is not a Ready one of an existing Plan';
 const NEWEST = 'the newest Backup';
 
 function problemOfOldest({ backups, input }, count = 1) {
@@ -60,10 +62,17 @@ test.each([
     (s) => s.nights(1, PASSED).nights(1, FAILED),
   ],
   ['a later one that is lost', NEWEST, (s) => s.nights(1).nights(1, LOST)],
+  ['no Plan', UNKNOWN, (s) => s.nights(2).patch(s.backups[0], 'spec', { planRef: undefined })],
   ['two lost ones', 'nothing', (s) => s.nights(2, LOST)],
   ['a failed test and a later lost one', 'nothing', (s) => s.nights(1, FAILED).nights(1, LOST)],
   ['one passed test', 'the newest verified Backup', (s) => s.nights(1, PASSED).nights(1)],
   ['two passed tests', 'nothing', (s) => s.nights(2, PASSED).nights(1)],
 ])('with %s, deleting the oldest Backup reports %s', (_title, problem, story, count = 1) => {
   expect(problemOfOldest(story(new Series({ retention: 'latest=1' })), count)).toBe(problem);
+});
+
+test('no Backup may be deleted if the others are unreadable', () => {
+  const { backups, objects, time } = new Series({ retention: 'latest=1' }).nights(2);
+  const input = inputOf({ objects, now: time, unreadable: [`${GROUP}/Backup`] });
+  expect(problemOfOldest({ backups, input })).toBe(UNKNOWN);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { planFinishedJobs } from '#backups/driver/cleanup/finished-jobs.ts';
+import { finishedJobReads, planFinishedJobs } from '#backups/driver/cleanup/finished-jobs.ts';
 import { surplusJobs } from '#backups/driver/cleanup/surplus-jobs.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import {
@@ -106,4 +106,10 @@ test.each([
   expect(surplusJobs([{ ...batchJob(jobEnd('Complete')), spec }], at('2026-11-29T03:00:30Z'))).toHaveLength(
     count,
   );
+});
+
+test("a list of backups' Jobs keeps only the time to live of each spec", () => {
+  const [{ compact }] = finishedJobReads('shop', inputOf({ objects: [] }));
+  const whole = job(1, { ttl: 60 });
+  expect(compact({ ...whole, spec: { ...whole.spec, template: {} } })).toEqual(whole);
 });
