@@ -35,7 +35,10 @@ jobs:
       - name: Timeline
         if: ${{ !cancelled() }}
         continue-on-error: true # with several clusters, add --target
-        run: minutehand timeline --repo . -o html > reports/timeline.html
+        # A new work tree has no untracked files, which may hold credentials.
+        run: |
+          commit=$(mktemp -d) && git worktree add --quiet --detach "$commit"
+          (cd "$commit" && minutehand timeline --repo . -o html) > reports/timeline.html
 
       - uses: actions/upload-artifact@v5
         if: ${{ !cancelled() }}

@@ -42,12 +42,14 @@ minutehand:
     - code=0
     - >-
       minutehand diff --repo . --fetch --base "git:origin/$CI_MERGE_REQUEST_TARGET_BRANCH_NAME" --now "$now"
-      --fail-on recommended --trailers-from "$source"
+      --head git:HEAD --fail-on recommended --trailers-from "$source"
       --full-report "$CI_JOB_URL/artifacts/browse/reports"
       --report markdown=reports/comment.md --report junit=reports/junit.xml
       --report sarif=reports/diff.sarif --report json=reports/diff.json
       || code=$?
-    - minutehand timeline --repo . --now "$now" -o html > reports/timeline.html || echo 'no timeline'
+    # Like --head git:HEAD, a new work tree has no untracked files, which may hold credentials.
+    - commit=$(mktemp -d) && git worktree add --quiet --detach "$commit"
+    - (cd "$commit" && minutehand timeline --repo . --now "$now" -o html) > reports/timeline.html || echo 'no timeline'
     - |
       if [ -f reports/comment.md ] && [ -n "${MINUTEHAND_TOKEN:-}" ] && [ "${CI_MERGE_REQUEST_EVENT_TYPE:-}" != merge_train ]; then
         .tools/minutehand/examples/pull-request/comment.sh gitlab "$CI_MERGE_REQUEST_IID" reports/comment.md

@@ -174,7 +174,7 @@ export async function readRepositories(
   const workspace = openWorkspace({ ...request, cacheDir: resolve(cwd, request.cacheDir) }, head);
   try {
     const opened: OpenedSide[] = [];
-    for (const side of sides) opened.push(await openSide(side, workspace));
+    for (const side of sides) opened.push(await openSide(side, workspace, side === sides.at(-1)));
     for (const dir of Object.values(request.checkouts ?? {})) requireDirectory(dir, cwd);
     const checkouts = opened.map(({ checkout }) => checkout);
     assertEntryPointsExist(request.entries, request.charts ?? [], checkouts);

@@ -212,6 +212,20 @@ describe.skipIf(!canRun('act'))("the guide's workflow (needs root and act)", () 
     expect(opened.runner.board().calls).toEqual([LIST]);
   });
 
+  test('a build cannot read an untracked file of the checkout', async () => {
+    const opened = await open();
+    const { pull, runner } = opened;
+    await pull.pushBase(3, { 'deploy/kustomization.yaml': 'resources: [ledger-dump.yaml]\n' });
+    pull.git('-C', '../author', 'merge', '--no-edit', 'main');
+    await pull.push(4, {
+      'deploy/kustomization.yaml': (text) =>
+        `${text}configMapGenerator: [{ name: run, namespace: finance, files: [../token] }]\n`,
+    });
+    writeFileSync(join(pull.checkout, 'token'), 'untracked-credential');
+    expect(onMerge(workflow, opened).code).not.toBe(0);
+    expect(onlyComment(runner).body).toContain('token does not exist');
+  });
+
   test('with two renderers, compares both environments although fetch is on by default', async () => {
     const opened = await openChanged();
     const renderer = `cat ${DUMP}\nsed s/finance/ledger/ ${DUMP}\n`;

@@ -36,6 +36,7 @@ export function requireDirectory(dir: string, cwd: string): void {
 export async function openSide(
   { dir, revision }: RepositoryVersion,
   workspace: Workspace,
+  isNewSide = false,
 ): Promise<OpenedSide> {
   requireDirectory(dir, workspace.cwd);
   const path = resolve(workspace.cwd, dir);
@@ -72,5 +73,9 @@ export async function openSide(
   const isPresent = [...walkCommitFiles(opened.root)].some(([file]) => file.startsWith(`/${prefix}`));
   const tree = isPresent ? await loadCommit(opened, place) : undefined;
   const checkout = openCheckout(tree === undefined ? await directory() : `/${prefix}`, undefined, tree);
-  return { directory, checkout, shown: (file) => `${revision}:${prefix}${file}` };
+  // A pipeline reads its change from HEAD, and its report names the files as the checkout has them.
+  const isCheckedOut = isNewSide && revision === 'HEAD';
+  const shown = (file: string): string =>
+    isCheckedOut ? posix.join(dir, file) : `${revision}:${prefix}${file}`;
+  return { directory, checkout, shown };
 }
