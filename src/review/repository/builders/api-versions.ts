@@ -1,7 +1,8 @@
 import type { Checkout } from '#review/repository/files/checkout.ts';
 import { withoutComments } from '#review/repository/files/text-search.ts';
 
-const found = new WeakMap<Checkout, readonly string[]>();
+/** By the list of files, which Flux's views of a checkout share. */
+const found = new WeakMap<Checkout['files'], readonly string[]>();
 
 /** Extracts API versions with regular expressions, because CRDs are often too large to parse quickly. */
 function versionsIn(document: string): readonly string[] {
@@ -21,13 +22,13 @@ function versionsIn(document: string): readonly string[] {
 
 /** The API versions that the repository's CRDs define or its manifests use. Its cluster must serve them. */
 export function apiVersionsOf(checkout: Checkout): readonly string[] {
-  if (!found.has(checkout)) {
+  if (!found.has(checkout.files)) {
     // Skip chart templates: one may be disabled precisely because the cluster lacks its API.
     const manifests = checkout.files.filter(
       (file) => /\.ya?ml$/.test(file) && !/(?:^|\/)templates\//.test(file),
     );
     const all = manifests.flatMap((file) => checkout.text(file).split(/^---/m).flatMap(versionsIn));
-    found.set(checkout, [...new Set(all)].sort());
+    found.set(checkout.files, [...new Set(all)].sort());
   }
-  return found.get(checkout) ?? [];
+  return found.get(checkout.files) ?? [];
 }

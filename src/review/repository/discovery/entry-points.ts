@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { leavesOf, PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import type { Json } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
 import { fieldAt, scalarTextAt, scalarTextsAt } from '#core/object/value-at.ts';
@@ -23,7 +24,6 @@ import {
   type Checkout,
   chartOf,
   isTestData,
-  isWithin,
   joinPaths,
 } from '#review/repository/files/checkout.ts';
 import {
@@ -32,22 +32,16 @@ import {
   mentionsFluxKustomization,
   withoutComments,
 } from '#review/repository/files/text-search.ts';
-import { buildDirectory } from '#review/repository/flux/kustomization.ts';
-import { pathInBootstrapArtifact } from '#review/repository/flux/sources.ts';
-import {
-  GITOPS_KINDS,
-  LOOKUP_KINDS,
-  mentionsCron,
-  parseMap,
-  type RenderedDocument,
-} from '#review/repository/walk/documents.ts';
-import type { RenderOutput, RenderStep, Scope } from '#review/repository/walk/rendered-object.ts';
+import { artifactView, inArtifact } from '#review/repository/flux/artifact.ts';
+import { GITOPS_KINDS, mentionsCron, type RenderedDocument } from '#review/repository/walk/documents.ts';
+import type { RenderStep } from '#review/repository/walk/rendered-object.ts';
 import type { UnresolvedRender } from '#review/repository/walk/unresolved-render.ts';
 import { renderRecursively, type WalkContext, type WalkResult } from '#review/repository/walk/walk.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
 import { parseDocuments } from '#source/parse-data.ts';
 import { type EntryPoint, isFailed, type RenderedEntryPoint } from './entry-point.ts';
+import { clusterEntry, syncPaths } from './flux-clusters.ts';
 
 export function manifestFiles({
   checkout,
@@ -60,38 +54,6 @@ export function manifestFiles({
       !isTestData(file) &&
       !isExcluded(file),
   );
-}
-
-/**
- * A bootstrapped Kustomization builds its own directory again. If it has variables, Flux applies only that build, so
- * the first one drops the objects that use them.
- */
-function withoutSubstitutedLater(
-  directory: string,
-  output: RenderOutput,
-  { workspace }: Scope,
-): RenderOutput {
-  const bootstrap = output.documents.find(({ kind, text, file = directory }) => {
-    if (kind !== 'Kustomization' || !text.includes('postBuild')) return false;
-    const spec = fieldAt(parseMap(text, file, workspace), 'spec');
-    return (
-      fieldAt(spec, 'postBuild') !== undefined && joinPaths('.', scalarTextAt(spec, 'path')) === directory
-    );
-  });
-  if (bootstrap === undefined) return output;
-  const isKept = (one: RenderedDocument): boolean =>
-    one === bootstrap || LOOKUP_KINDS.includes(one.kind) || !one.text.includes('${');
-  return { ...output, documents: output.documents.filter(isKept) };
-}
-
-export function clusterEntry(directory: string, checkout: Checkout, file = directory): EntryPoint {
-  return {
-    name: directory,
-    file: findKustomizationFile(directory, checkout) ?? file,
-    isCluster: true,
-    render: async (scope) =>
-      withoutSubstitutedLater(directory, await buildDirectory(directory, scope), scope),
-  };
 }
 
 export function filesEntry(name: string, files: readonly string[], group: string): EntryPoint {
@@ -125,30 +87,6 @@ function chartEntries(chart: string, context: WalkContext): readonly EntryPoint[
     ...clusterChartEntry(chart, values, context),
     mayLackValues: true,
   }));
-}
-
-/** The directories that a Flux Operator instance syncs, or that a bootstrapped Kustomization deploys itself from. */
-function syncPaths(file: string, checkout: Checkout): readonly string[] {
-  const text = checkout.text(file);
-  if (!text.includes('path:')) return [];
-  const ownPaths = [...text.matchAll(/\bpath: *["']?([\w./-]+)/g)].filter(([, path = '']) =>
-    isWithin(joinPaths('.', path), file),
-  );
-  if (
-    !(/\bsync:/.test(text) && /\binstance:|FluxInstance/.test(text)) &&
-    !(ownPaths.length > 0 && mentionsFluxKustomization(text))
-  )
-    return [];
-  return parseDocuments(file, text)
-    .flatMap(({ value = null }) => {
-      const own = joinPaths('.', scalarTextAt(value, 'spec', 'path'));
-      const isBootstrap = scalarTextAt(value, 'metadata', 'name') === 'flux-system';
-      if (fieldAt(value, 'kind') === 'Kustomization') return isBootstrap && isWithin(own, file) ? [own] : [];
-      return leavesOf(value)
-        .filter(({ label }) => /(?:^spec|\binstance)\.sync\.path$/.test(label))
-        .map((leaf) => pathInBootstrapArtifact(joinPaths('.', String(leaf.value)), file, checkout));
-    })
-    .filter(checkout.isDirectory);
 }
 
 interface Overlays {
@@ -235,12 +173,20 @@ function entriesFor(file: string, overlays: Overlays, context: WalkContext): rea
     return [{ name: file, file, group: directory, render }];
   }
   const including = overlays.including(file);
-  if (including !== undefined) return including.map((one) => overlayEntry(one, context));
-  if (!mentionsFluxKustomization(checkout.text(file))) return [filesEntry(file, [file], directory)];
+  const built = including?.map((one) => overlayEntry(one, context));
+  if (!mentionsFluxKustomization(checkout.text(file))) return built ?? [filesEntry(file, [file], directory)];
+  // Something other than Flux applies a directory that its source leaves out.
+  const artifact = artifactView(checkout);
+  if (built)
+    return built.map((one) =>
+      artifact.has(one.name) ? { ...one, render: (scope) => one.render(inArtifact(scope)) } : one,
+    );
   if (findKustomizationFile(directory, checkout) !== undefined) return [];
   // Without a sync path, it is not known whether subdirectories are applied too.
-  const siblings = checkout.children(directory).filter((one) => /\.ya?ml$/.test(one));
-  return [{ ...filesEntry(directory, siblings, directory), file }];
+  const siblings = artifactView(checkout)
+    .children(directory)
+    .filter((one) => /\.ya?ml$/.test(one));
+  return siblings.includes(file) ? [{ ...filesEntry(directory, siblings, directory), file }] : [];
 }
 
 export async function walkAll(
@@ -403,11 +349,14 @@ export async function discoverEntryPoints(
 ): Promise<readonly RenderedEntryPoint[]> {
   const { checkout } = context;
   const files = manifestFiles(context);
-  const clusters = [...new Set(files.flatMap((file) => syncPaths(file, checkout)))];
+  const clusters = distinctBy(
+    files.flatMap((file) => syncPaths(file, checkout)),
+    ({ directory }) => directory,
+  );
   let roots = [
     ...configured,
     ...(await walkAll(
-      clusters.map((directory) => clusterEntry(directory, checkout)),
+      clusters.map((path) => clusterEntry(path, checkout)),
       context,
     )),
   ];
@@ -417,7 +366,7 @@ export async function discoverEntryPoints(
     if (mentionsApplication(text)) return true;
     if (applicationsInValues(file, checkout).length > 0) return true;
     const mayBeCluster =
-      clusters.length === 0 || clusters.some((one) => posix.dirname(one) === ancestors(file)[1]);
+      clusters.length === 0 || clusters.some((one) => posix.dirname(one.directory) === ancestors(file)[1]);
     return mayBeCluster && mentionsFluxKustomization(text) && !isKustomizationFile(file);
   });
   if (candidates.length === 0 && !mayDeployUnrenderedFiles(roots)) return roots;

@@ -6,11 +6,29 @@ import type { ChartRelease } from '#review/repository/charts/chart-release.ts';
 import { chartFinder, chartsIn, environmentsOf } from '#review/repository/charts/values-files.ts';
 import { RepositoryError } from '#review/repository/errors.ts';
 import { type Checkout, chartOf, isWithin, joinPaths } from '#review/repository/files/checkout.ts';
+import { mentionsFluxKustomization } from '#review/repository/files/text-search.ts';
+import { artifactView } from '#review/repository/flux/artifact.ts';
+import { buildDirectory } from '#review/repository/flux/kustomization.ts';
 import { fingerprints } from '#review/repository/walk/documents.ts';
 import type { RenderStep } from '#review/repository/walk/rendered-object.ts';
 import type { WalkContext } from '#review/repository/walk/walk.ts';
 import type { EntryPoint, RenderedEntryPoint } from './entry-point.ts';
-import { clusterEntry, filesEntry } from './entry-points.ts';
+import { filesEntry, manifestFiles } from './entry-points.ts';
+import { clusterEntry } from './flux-clusters.ts';
+
+/** Outside Flux's source, a directory is built with its links, and without the hidden files of other tools. */
+function directoryEntry(directory: string, context: WalkContext): EntryPoint {
+  const { checkout } = context;
+  const entry = clusterEntry({ directory, root: '.' }, checkout);
+  const usesFlux = manifestFiles(context).some((file) => mentionsFluxKustomization(checkout.text(file)));
+  if (usesFlux && artifactView(checkout).has(directory)) return entry;
+  const children = (path: string): readonly string[] =>
+    checkout.children(path).filter((one) => !/(?:^|\/)\.(?!helmignore$)[^/]*$/.test(one));
+  return {
+    ...entry,
+    render: (scope) => buildDirectory(directory, { ...scope, checkout: { ...checkout, children } }),
+  };
+}
 
 /** A chart that is named without a values file is rendered with its defaults, so its environments are unresolved. */
 function defaultsEntry(chart: string, context: WalkContext): EntryPoint {
@@ -54,8 +72,8 @@ export function namedEntries(given: readonly string[], context: WalkContext): re
   const entries = paths
     .filter((path) => !charts.includes(path))
     .map((path) => {
-      if (checkout.isDirectory(path)) return clusterEntry(path, checkout);
-      if (isKustomizationFile(path)) return clusterEntry(posix.dirname(path), checkout);
+      if (checkout.isDirectory(path)) return directoryEntry(path, context);
+      if (isKustomizationFile(path)) return directoryEntry(posix.dirname(path), context);
       return valuesEntry(path, charts, context) ?? filesEntry(path, [path], path);
     });
   const defaults = charts.flatMap((chart) => {

@@ -85,7 +85,7 @@ async function chartOfTemplate(
       scope,
       values: present.map((file) => readInputFile('.', file, scope)),
       withoutDefaults: valuesFiles.length > 0,
-      followsVersion: template.reconcileStrategy !== 'Revision' && scope === home,
+      followsVersion: template.reconcileStrategy !== 'Revision' && scope.home === undefined,
     };
   }
   const { url } = parseAs(

@@ -1,5 +1,4 @@
 import { posix } from 'node:path';
-import ignore from 'ignore';
 import type { JsonObject } from '#core/object/object.ts';
 import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
 import {
@@ -11,7 +10,7 @@ import { kustomize } from '#review/repository/builders/kustomize.ts';
 import { buildFailed } from '#review/repository/errors.ts';
 import { omit } from '#review/repository/fields/copies.ts';
 import { parseAs } from '#review/repository/fields/declare.ts';
-import { ancestors, type Checkout, joinPaths } from '#review/repository/files/checkout.ts';
+import { type Checkout, joinPaths } from '#review/repository/files/checkout.ts';
 import { dropExternalFilePaths } from '#review/repository/sources/git-source.ts';
 import type {
   FindRendered,
@@ -20,76 +19,16 @@ import type {
   RenderPlan,
   Scope,
 } from '#review/repository/walk/rendered-object.ts';
-import { Kustomization, Source } from './objects.ts';
+import { Kustomization } from './objects.ts';
 import {
   countMissing,
   keysOf,
-  lookUp,
   remoteClusterName,
   sourcePath,
   variablesFromConfigMapOrSecret,
   withDefaultNamespace,
 } from './sources.ts';
 import type { Variable, VariableLookup } from './substitute.ts';
-
-/** The YAML files that source-controller leaves out by default. */
-const DEFAULT_IGNORE = [
-  '.github/',
-  '.circleci/',
-  '.travis.yml',
-  '.gitlab-ci.yml',
-  'appveyor.yml',
-  '.drone.yml',
-  'cloudbuild.yaml',
-  'codeship-services.yml',
-  'codeship-steps.yml',
-  '.goreleaser.yml',
-  '.sops.yaml',
-  '.flux.yaml',
-].join('\n');
-
-/** Matches every path that `DEFAULT_IGNORE` matches, and takes far less time. */
-const MAY_BE_IGNORED = /(?:^|\/)\.|appveyor|cloudbuild|codeship/;
-
-const directoriesByCheckout = new WeakMap<Checkout, ReadonlySet<string>>();
-
-/** The directories that have a `.sourceignore`. */
-function ignoreDirectories(checkout: Checkout): ReadonlySet<string> {
-  const found =
-    directoriesByCheckout.get(checkout) ??
-    new Set(
-      checkout.files.flatMap((file) => (/(?:^|\/)\.sourceignore$/.test(file) ? posix.dirname(file) : [])),
-    );
-  directoriesByCheckout.set(checkout, found);
-  return found;
-}
-
-/** Rules of deeper `.sourceignore` files win, and the source's `spec.ignore` wins over all. */
-function isIgnored(path: string, sourceRules: string, { checkout, workspace }: Scope): boolean {
-  const directories = ignoreDirectories(checkout);
-  if (directories.size === 0 && sourceRules === '' && !MAY_BE_IGNORED.test(path)) return false;
-  const files = ancestors(path).filter((one) => directories.has(one));
-  const layers = [
-    ['.', sourceRules],
-    ...files.map((one) => [one, checkout.text(joinPaths(one, '.sourceignore'))]),
-    ['.', DEFAULT_IGNORE],
-  ];
-  for (const [directory = '.', rules = ''] of layers) {
-    if (rules === '') continue;
-    const matcher = workspace.once(`ignore ${rules}`, () =>
-      ignore({ ignorecase: false, allowRelativePaths: true }).add(rules),
-    );
-    const relative = directory === '.' ? path : posix.relative(directory, path);
-    const { ignored, unignored, rule } = matcher.test(relative);
-    // Unlike Git, Flux can include a path again whose parent directory is excluded.
-    if (ignored && /^\/?\*+$/.test(rule?.pattern ?? ''))
-      return !ignore()
-        .add(rules.match(/(?<=^!).*/gm) ?? [])
-        .ignores(relative);
-    if (ignored || unignored) return ignored;
-  }
-  return false;
-}
 
 function scan(directory: string, checkout: Checkout): readonly string[] {
   return checkout.children(directory).flatMap((path) => {
@@ -103,7 +42,6 @@ export function buildDirectory(
   directory: string,
   scope: Scope,
   edits: JsonObject = {},
-  ignoreRules = '',
 ): Promise<RenderOutput> {
   const { checkout } = scope;
   if (!checkout.isDirectory(directory)) throw buildFailed(`${directory} is not a directory`);
@@ -114,9 +52,7 @@ export function buildDirectory(
       applyKustomizationEdits(readKustomizationFile(directory, scope), edits),
       scope,
     );
-  const resources = scan(directory, checkout)
-    .filter((path) => !isIgnored(findKustomizationFile(path, checkout) ?? path, ignoreRules, scope))
-    .map((path) => `./${posix.relative(directory, path)}`);
+  const resources = scan(directory, checkout).map((path) => `./${posix.relative(directory, path)}`);
   return kustomize(directory, applyKustomizationEdits({ resources }, edits), scope);
 }
 
@@ -180,17 +116,11 @@ async function render(spec: Kustomization, object: RenderedObject, home: Scope):
     (path) => !spec.ignoreMissingComponents || scope.checkout.has(joinPaths(directory, path)),
   );
   scope.deployed.add(directory);
-  const source = lookUp(withDefaultNamespace(spec.sourceRef, object), scope.find);
-  const { ignore: rules } = parseAs(Source, source?.value['spec'], `${spec.sourceRef.kind}: spec`);
   const edits = { namespace, namePrefix, nameSuffix, patches, images, components };
   const output = dropExternalFilePaths(
     scope,
-    await buildDirectory(directory, { ...scope, lacksHelm: true, hasOnlyGit: true }, edits, rules),
+    await buildDirectory(directory, { ...scope, lacksHelm: true, hasOnlyGit: true }, edits),
   );
-  const ignored =
-    spec.sourceRef.kind === 'GitRepository' &&
-    [...scope.inputs].find((file) => isIgnored(file, rules, scope));
-  if (ignored) throw buildFailed(`${ignored} is left out of the source by .sourceignore or spec.ignore`);
   const own = scope.findIn(output);
   const find: FindRendered = (...reference) => [...scope.find(...reference), ...own(...reference)];
   return {

@@ -63,7 +63,6 @@ export type HelmRelease = z.output<typeof HelmRelease>;
 /** A GitRepository, OCIRepository, HelmRepository or Bucket. */
 export const Source = fields({
   url: text,
-  ignore: text,
   ref: fields({
     commit: text,
     digest: text,

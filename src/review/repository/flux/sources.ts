@@ -7,6 +7,7 @@ import { ancestors, type Checkout, isWithin, joinPaths } from '#review/repositor
 import { gitSource } from '#review/repository/sources/git-source.ts';
 import type { FindRendered, RenderedObject, Scope } from '#review/repository/walk/rendered-object.ts';
 import { SOPS_VALUE_PREFIX } from '#source/objects/encrypted.ts';
+import { type ArtifactSource, inArtifact } from './artifact.ts';
 import {
   type Artifact,
   ArtifactGenerator,
@@ -95,13 +96,16 @@ function artifactPath(reference: Reference, path: string, scope: Scope): Promise
   return sourcePath(source, joinPaths(from, posix.relative(step.to, path)), generator, scope);
 }
 
-/** Resolves a path in an OCI or Bucket bootstrap source. Its root may be any ancestor of the referring file. */
-export function pathInBootstrapArtifact(path: string, file: string | undefined, { has }: Checkout): string {
-  return (
-    ancestors(file ?? '.')
-      .map((root) => joinPaths(root, path))
-      .findLast(has) ?? path
-  );
+/** The root of an OCI or Bucket bootstrap source that has the path. It may be any ancestor of the referring file. */
+export function bootstrapRoot(path: string, file: string | undefined, { has }: Checkout): string {
+  return ancestors(file ?? '.').findLast((root) => has(joinPaths(root, path))) ?? '.';
+}
+
+function pathInArtifact(path: string, whole: Scope, source: ArtifactSource): ScopedPath {
+  const scope = inArtifact(whole, source);
+  // A directory that the archive lacks must not become an entry point.
+  if (whole.checkout.has(path) && !scope.checkout.has(path)) whole.deployed.add(path);
+  return [scope.checkout.resolve('.', path), scope];
 }
 
 /** Finds a path of a Flux source. Throws if the source is not available. */
@@ -113,16 +117,17 @@ export async function sourcePath(
 ): Promise<ScopedPath> {
   const reference = withDefaultNamespace(sourceRef, object);
   const { kind, name } = reference;
-  let path = joinPaths('.', given);
-  if (kind === 'ExternalArtifact') return artifactPath(reference, path, scope);
+  if (kind === 'ExternalArtifact') return artifactPath(reference, joinPaths('.', given), scope);
   const source = lookUp(reference, scope.find);
-  if (kind !== 'GitRepository' && name === 'flux-system')
-    path = pathInBootstrapArtifact(path, object.document.file, scope.checkout);
+  const isPackaged = kind !== 'GitRepository' && name === 'flux-system';
+  const root = isPackaged ? bootstrapRoot(given, object.document.file, scope.checkout) : '.';
+  const path = joinPaths(root, given);
+  const ignore = scalarTextAt(source?.value, 'spec', 'ignore');
   scope.content['source'] = pick(objectAt(source?.value, 'spec'), 'url', 'ref', 'bucketName');
   if (kind === 'GitRepository' && source !== undefined && name !== 'flux-system') {
     const { url, ref } = parseAs(Source, source.value['spec'], `${referenceText(reference)}: spec`);
     const other = await gitSource(url, ref.commit || ref.name || ref.semver || ref.tag || ref.branch, scope);
-    return [other.checkout.resolve('.', path), other];
+    return pathInArtifact(path, other, { ignore });
   }
   const mustExist =
     kind === 'GitRepository' && name === 'flux-system' && (source !== undefined || !scope.identity.isTenant);
@@ -131,7 +136,7 @@ export async function sourcePath(
       'other-repository',
       `${referenceText(reference)} is not known to be this repository`,
     );
-  return [scope.checkout.resolve('.', path), scope];
+  return pathInArtifact(path, scope, { root, ignore });
 }
 
 function externalSecretsFor({ namespace, name }: Reference, find: FindRendered): readonly RenderedObject[] {

@@ -1,0 +1,120 @@
+import { mkdir, rename, symlink } from 'node:fs/promises';
+import { basename, dirname, join, relative } from 'node:path';
+import { expect, test } from 'vitest';
+import { cronJob, inDirectory } from '#test/support/repository-files.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import {
+  argo,
+  CHART,
+  claim,
+  diffIn,
+  type Files,
+  flux,
+  manifest,
+  REPO_URL,
+  release,
+  SOURCE,
+} from './support.ts';
+
+const source = (spec: object = {}): string =>
+  manifest('source.toolkit.fluxcd.io/v1', 'GitRepository', 'flux-system', {
+    spec: { interval: '1m', url: REPO_URL, ...spec },
+  });
+
+const FLUX: Files = {
+  ...CHART,
+  'chart/templates/claim.yaml': claim('uploads'),
+  'cluster/source.yaml': source(),
+  'cluster/sync.yaml': flux('flux-system', { path: './cluster', patches: [] }),
+  'cluster/app.yaml': flux('app'),
+  'cluster/listed.yaml': flux('listed'),
+  'app/claim.yaml': claim('cache'),
+  'app/release.yaml': release('r', {
+    chart: { spec: { chart: './chart', reconcileStrategy: 'Revision', sourceRef: SOURCE } },
+  }),
+  'listed/kustomization.yaml': 'resources: [job.yaml]',
+  'listed/job.yaml': cronJob('job', '0 1 * * *'),
+};
+
+/** Returns the guards of a change that writes files, and then replaces a path with a link to its new place. */
+async function guardsOf(base: Files, edits: Files, linked?: string, ...flags: string[]) {
+  const cwd = await temporaryFolder({
+    ...inDirectory('old', base),
+    ...inDirectory('new', { ...base, ...edits }),
+  });
+  if (linked !== undefined) {
+    const [link, target] = [join(cwd, 'new', linked), join(cwd, 'new/common', basename(linked))];
+    await mkdir(dirname(target));
+    await rename(link, target);
+    await symlink(relative(dirname(link), target), link);
+  }
+  const { guards, found } = await diffIn(cwd, '--repo=new', '--base=old', '--fail-on=recommended', ...flags);
+  const recommended = guards.filter((one) => one !== 'unresolved').sort();
+  return { guards: recommended, found };
+}
+
+test.each([
+  ['a manifest', 'app/claim.yaml', ['deletes-data']],
+  ["a chart's template", 'chart/templates/claim.yaml', ['deletes-data']],
+  ['a Flux Kustomization', 'cluster/app.yaml', ['deletes-data', 'stops']],
+  ['the path of a Kustomization', 'app', ['invalid']],
+  ['a chart', 'chart', ['invalid']],
+  ['a listed resource', 'listed/job.yaml', ['invalid']],
+])('Flux does not see %s that becomes a link', async (_name, path, guards) => {
+  expect(await guardsOf(FLUX, {}, path)).toMatchObject({ guards });
+});
+
+test('Flux does not see a link in a named entry point', async () => {
+  const { guards } = await guardsOf(FLUX, {}, 'cluster/app.yaml', '--entry=cluster');
+  expect(guards).toContain('deletes-data');
+});
+
+test('a new CronJob that is a link is not added', async () => {
+  const { found } = await guardsOf(FLUX, { 'app/new.yaml': cronJob('new', '0 2 * * *') }, 'app/new.yaml');
+  expect(found).not.toContain('added new');
+});
+
+test.each([
+  ['the file of a claim', 'app/claim.yaml', []],
+  ['an Application in a named entry point', 'cluster/app.yaml', ['--entry=cluster']],
+])('Argo CD follows a link to %s', async (_name, path, flags) => {
+  const app = argo('app', { path: 'app' }, { syncPolicy: { automated: { prune: true } } });
+  const base = { 'cluster/app.yaml': app, 'cluster/.sops.yaml': 'a: b', 'app/claim.yaml': claim('cache') };
+  expect(await guardsOf(base, {}, path, ...flags)).toMatchObject({ guards: [] });
+});
+
+test.each<[string, Files, string[]]>([
+  ["a chart's template", { 'chart/.sourceignore': 'claim.yaml\r\n' }, ['deletes-data']],
+  [
+    'a manifest, in spec.ignore',
+    { 'cluster/source.yaml': source({ ignore: '/app/claim.yaml' }) },
+    ['deletes-data'],
+  ],
+  [
+    "a Kustomization in the cluster's directory, in spec.ignore",
+    { 'cluster/source.yaml': source({ ignore: '/cluster/app.yaml' }) },
+    ['deletes-data', 'stops'],
+  ],
+  ['a file that a later line includes again', { '.sourceignore': '/app/\n!/app/*.yaml' }, []],
+  [
+    'a file that a deeper file includes again',
+    { '.sourceignore': 'claim.*', 'app/.sourceignore': '!*', 'chart/.sourceignore': '!templates/' },
+    [],
+  ],
+  ['all but the deployed directories', { '.sourceignore': '/*\n!/cluster/\n!/app\n!/listed\n!/chart' }, []],
+  ['a file of an included directory', { '.sourceignore': '/*\n!/*/\n/app/claim.yaml' }, ['deletes-data']],
+])('a change that ignores %s', async (_name, edits, guards) => {
+  expect(await guardsOf(FLUX, edits)).toMatchObject({ guards });
+});
+
+test.each<[string, Files, string[]]>([
+  ['fails the build by default', {}, ['invalid']],
+  ['is in the archive once the source has a pattern of its own', { '.sourceignore': '*.md' }, []],
+])('an image in a ConfigMap %s', async (_name, more, guards) => {
+  const edits = {
+    'listed/kustomization.yaml':
+      'resources: [job.yaml]\nconfigMapGenerator: [{name: a, namespace: a, files: [a.png]}]',
+    'listed/a.png': 'image',
+  };
+  expect(await guardsOf({ ...FLUX, ...more }, edits)).toMatchObject({ guards });
+});
