@@ -7,7 +7,7 @@ import { listensOnStandardPort } from './server.ts';
 import { serverImage } from './server-image.ts';
 import { nameOf, type PodContainer, textOf } from './variables.ts';
 
-const pathOf = (mount: Json): string => textAt(mount, 'mountPath')?.replace(/\/+$/, '') ?? '';
+export const mountPathOf = (mount: Json): string => textAt(mount, 'mountPath')?.replace(/\/+$/, '') ?? '';
 
 /** The data directories of the official images whose path does not name the product. */
 const DEFAULT_DIRECTORIES: Partial<Record<Protocol, string>> = { redis: '/data', mongodb: '/data/db' };
@@ -18,11 +18,11 @@ function dataDirectory(server: PodContainer, protocol: Protocol): string | undef
   return option ?? textOf('PGDATA', server) ?? DEFAULT_DIRECTORIES[protocol];
 }
 
-function innermostMount(container: Json, directory: string): Json | undefined {
+export function innermostMount(container: Json, directory: string): Json | undefined {
   const around = itemsAt(container, 'volumeMounts').filter((one) =>
-    `${directory}/`.startsWith(`${pathOf(one)}/`),
+    `${directory}/`.startsWith(`${mountPathOf(one)}/`),
   );
-  return around.toSorted((a, b) => pathOf(b).length - pathOf(a).length)[0];
+  return around.toSorted((a, b) => mountPathOf(b).length - mountPathOf(a).length)[0];
 }
 
 function runsServer(container: Json, protocol: Protocol): boolean {
@@ -42,7 +42,7 @@ export function dataVolumeOf(pod: Json | undefined, protocol: Protocol): string 
     .filter((one) => memberAt(one, 'persistentVolumeClaim'))
     .map(nameOf);
   const mounts = (container ? [container] : containers).flatMap((one) => itemsAt(one, 'volumeMounts'));
-  const usual = mounts.find((one) => claimed.includes(nameOf(one)) && isDataPath(pathOf(one), protocol));
+  const usual = mounts.find((one) => claimed.includes(nameOf(one)) && isDataPath(mountPathOf(one), protocol));
   return usual ? nameOf(usual) : undefined;
 }
 

@@ -11,6 +11,7 @@ import { isSelected } from '#app/session/load/select.ts';
 import { type ClusterStoreRef, connectCluster } from '#app/session/load/session.ts';
 import { diagnosticError } from '#app/session/result.ts';
 import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
+import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { allObjects } from '#core/model/observed.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
@@ -30,6 +31,7 @@ import type { ScheduleDiff } from '#review/diff/diff.ts';
 import type { ObjectOutcome } from '#review/merge/outcomes.ts';
 import { unevaluatedIn } from '#review/repository/unrendered/unevaluated.ts';
 import { idOf } from './live-state.ts';
+import { majorUpgradeWarnings } from './major-upgrades.ts';
 import type { TargetSides } from './repository-sides.ts';
 import type { DiffRequest } from './request.ts';
 import type { SideInput } from './side.ts';
@@ -45,10 +47,17 @@ type RowReader = (
   side: ComparedSide,
   objects: readonly SourcedObject[],
   more?: Partial<CoverageInput>,
-) => Coverage;
-type Rows = readonly [base: Coverage, head: Coverage];
+) => Assessed;
+type Assessed = Coverage & { readonly objects: readonly SourcedObject[] };
+type Rows = readonly [base: Assessed, head: Assessed];
 
-const NO_DATA: Coverage = { schedules: [], rows: [], missingSources: [], unresolved: [] };
+interface DataChanges {
+  readonly coverage: readonly CoverageChange[];
+  readonly deletions: readonly DeletedObject[];
+  readonly warnings: readonly Diagnostic[];
+}
+
+const NO_DATA: Assessed = { schedules: [], rows: [], missingSources: [], unresolved: [], objects: [] };
 
 function repositoryRows(
   sides: Sides,
@@ -129,12 +138,12 @@ function outcomesOf(
   return new Map([...merge.outcomes].filter(([, one]) => one.deletion?.by || !added.has(nameOf(one))));
 }
 
-/** Finds the data and backups that a change deletes, and the data that it leaves without an adequate backup. */
+/** Finds the data and backups that a change deletes or makes unreadable, and the data that loses its backup. */
 export async function findCoverageChanges(
   all: readonly Sides[],
   schedules: readonly ScheduleDiff[],
   request: DiffRequest,
-): Promise<{ readonly coverage: readonly CoverageChange[]; readonly deletions: readonly DeletedObject[] }> {
+): Promise<DataChanges> {
   const { read, now, selection, guards } = request;
   const kinds = scheduleKinds(read);
   const gapOf = longestGapFinder(now);
@@ -143,8 +152,9 @@ export async function findCoverageChanges(
       [base, head].map((side, index) => [side, inputs[index]?.request.read.settings]),
     ),
   );
-  const rowsOf: RowReader = (side, objects, more) =>
-    assessCoverage(
+  const rowsOf: RowReader = (side, objects, more) => ({
+    objects,
+    ...assessCoverage(
       {
         kinds,
         observed: observeManifests(objects, kinds),
@@ -159,7 +169,8 @@ export async function findCoverageChanges(
         ...more,
       },
       gapOf,
-    );
+    ),
+  });
   const rowsOfSides = async (sides: Sides): Promise<Rows> => {
     const [{ source }] = sides.inputs;
     if (source.kind !== 'cluster')
@@ -171,9 +182,11 @@ export async function findCoverageChanges(
   };
   const changes: CoverageChange[] = [];
   const deletions: DeletedObject[] = [];
+  const warnings: Diagnostic[] = [];
   for (const sides of all) {
     const [base, head] = await rowsOfSides(sides);
     const { merge, target } = sides;
+    warnings.push(...majorUpgradeWarnings(base.objects, head.objects));
     const deleted = deletedObjects({
       outcomes: outcomesOf(sides, all, head),
       rows: base.rows,
@@ -187,5 +200,5 @@ export async function findCoverageChanges(
     for (const one of coverageChanges(base, head))
       if (one.change !== 'new' || sides.base.complete) changes.push({ ...one, target: sides.target });
   }
-  return { coverage: changes, deletions };
+  return { coverage: changes, deletions, warnings };
 }

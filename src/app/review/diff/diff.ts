@@ -33,6 +33,7 @@ import { withoutUntrackedValues } from '#review/diff/untracked-values.ts';
 import { changedUnevaluatedInputs, type PlainManifests } from '#review/repository/unrendered/unevaluated.ts';
 import type { ParseCache } from '#source/parse-cache.ts';
 import { pathsOfSide, withAbsentPaths } from './absent-paths.ts';
+import { backupsOffWarnings } from './backups-off.ts';
 import { readCommitTrailers } from './commit-trailers.ts';
 import { findCoverageChanges } from './coverage-changes.ts';
 import { decideTickForEachSide } from './decide-sides.ts';
@@ -112,7 +113,8 @@ export async function diff(
       repository?.unresolved ??
       targets.flatMap(({ inputs }) => changedUnresolved(...inputs, knownTypes(read))),
   });
-  const { coverage, deletions } = await findCoverageChanges(targets, compared.schedules, request);
+  const data = await findCoverageChanges(targets, compared.schedules, request);
+  const backupsOff = targets.flatMap((one) => backupsOffWarnings(one, compared.referents));
   const overwritten = targets.flatMap(({ overwrites, target }) =>
     overwrites.map((one) => ({ ...one, target })),
   );
@@ -122,11 +124,11 @@ export async function diff(
   );
   const found = {
     ...compared,
-    broken: [...compared.broken, ...exports.caused],
+    broken: [...compared.broken, ...exports.caused, ...data.warnings, ...backupsOff],
     totals: { ...compared.totals, invalid: compared.totals.invalid + exports.caused.filter(isError).length },
     schedules: withPlanRenameWarnings(compared.schedules, targets),
-    coverage,
-    deletions: [...deletions, ...overwritten],
+    coverage: data.coverage,
+    deletions: [...data.deletions, ...overwritten],
     objects: targets.flatMap(({ merge, target }) => objectResults(merge?.outcomes.values() ?? [], target)),
     blocked: targets.flatMap(({ merge }) => merge?.blocked ?? []),
     incidental: targets.flatMap(({ merge }) => merge?.incidental ?? []),

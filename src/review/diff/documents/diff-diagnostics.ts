@@ -14,7 +14,7 @@ import type { FiresNow } from '#review/diff/compare/on-merge/fires-now.ts';
 import { unresolvedSentence, valueChangeText } from '#review/diff/compare/unresolved/unresolved-changes.ts';
 import type { Diff, GuardName, ScheduleDiff, Tripped } from '#review/diff/diff.ts';
 import { type Acknowledgement, isGuardName, trailersFor } from '#review/diff/guards/acknowledgement.ts';
-import { isAcknowledged, stopsFiring } from '#review/diff/guards/guard.ts';
+import { isAcknowledged, stopsFiring, turnsBackupsOff } from '#review/diff/guards/guard.ts';
 import { isLikelyMistake } from '#review/diff/guards/likely-mistakes.ts';
 import { firingSentence, gapSentence } from './firing-sentence.ts';
 
@@ -134,10 +134,10 @@ export function diffDiagnostics(
   });
   const broken = [...comparison.schedules, ...comparison.referents, comparison]
     .flatMap((one) => one.broken)
-    .map(
-      (one): Diagnostic =>
-        isLikelyMistake(one) && trips('likely-mistake', one.object) ? { ...one, severity: 'error' } : one,
-    );
+    .map((one): Diagnostic => {
+      const guard = turnsBackupsOff(one) ? 'stops' : isLikelyMistake(one) && 'likely-mistake';
+      return guard && trips(guard, one.object) ? { ...one, severity: 'error' } : one;
+    });
   const peak = tripped.flatMap(({ guard }): readonly Diagnostic[] => {
     const after = comparison.peaks[0]?.after;
     if (guard.name !== 'peak' || after === undefined) return [];

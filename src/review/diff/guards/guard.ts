@@ -56,6 +56,10 @@ export function stopsFiring(one: ScheduleDiff): boolean {
   return !fires(firings.after, runsAfter, after);
 }
 
+export function turnsBackupsOff({ code }: Diagnostic): boolean {
+  return code === 'BackupsOff';
+}
+
 function problemMatches(
   { schedules, referents, broken }: Diff,
   test: (one: Diagnostic) => boolean,
@@ -88,7 +92,7 @@ const MATCHES: Readonly<Record<Exclude<GuardName, 'peak'>, (diff: Diff) => reado
   },
   'likely-mistake': (diff) => problemMatches(diff, isLikelyMistake),
   'never-fires': ({ schedules }) => schedules.filter(({ neverFires }) => neverFires),
-  stops: ({ schedules }) => schedules.filter(stopsFiring),
+  stops: (diff) => [...diff.schedules.filter(stopsFiring), ...problemMatches(diff, turnsBackupsOff)],
   unresolved: (diff) => unresolvedMatches(diff, ({ isOnlyListed }) => !isOnlyListed),
   'unresolved-schedule': (diff) => unresolvedMatches(diff, ({ touchesSchedule }) => touchesSchedule),
   'loses-data': ({ deletions = [] }) => deletions.filter(({ isDeclared }) => isDeclared),

@@ -19,6 +19,7 @@ const MISTAKES: Readonly<Partial<Record<DiagnosticCode, true | ((warning: Diagno
   CannotStart: true,
   BrokenCommand: true,
   DuplicateVariable: true,
+  MajorUpgrade: true,
   // The class has no entry for the application.
   ReferentUnusable: ({ path }) => path?.join('.') === 'spec.applicationRef.kind',
   // A field that resembles no known one may come from a newer CRD.

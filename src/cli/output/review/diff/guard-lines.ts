@@ -6,7 +6,7 @@ import { objectText } from '#render/text/object-text.ts';
 import { isLoss } from '#review/coverage/changes.ts';
 import type { Accepted, Diff, GuardName, Tripped } from '#review/diff/diff.ts';
 import { ACKNOWLEDGE_TRAILER } from '#review/diff/guards/acknowledgement.ts';
-import { matchingDeletions } from '#review/diff/guards/guard.ts';
+import { matchingDeletions, turnsBackupsOff } from '#review/diff/guards/guard.ts';
 import { coverageHeadline, DATA_FINDINGS } from './coverage-lines.ts';
 
 /** What each guard found, after a count of one and of several. */
@@ -35,6 +35,10 @@ const FINDINGS: Readonly<
 
 const withoutStop = (sentence: string): string => sentence.replace(/\.$/, '');
 
+function backupsOffCount({ broken }: Diff, ids: ReadonlySet<string>): number {
+  return broken.filter((one) => turnsBackupsOff(one) && one.object && ids.has(keyId(one.object))).length;
+}
+
 function findingTexts({ guard, schedules, findings }: Tripped, diff: Diff): readonly string[] {
   if (guard.name === 'peak')
     return [`${plural(diff.peaks[0]?.after?.starts ?? 0, 'run starts', 'runs start')} in one minute`];
@@ -45,7 +49,9 @@ function findingTexts({ guard, schedules, findings }: Tripped, diff: Diff): read
   }
   if (guard.name !== 'unprotected') {
     const [one = '', many] = FINDINGS[guard.name].slice(-2);
-    return [plural(findings, one, many)];
+    const off = guard.name === 'stops' ? backupsOffCount(diff, ids) : 0;
+    const others = findings > off ? [plural(findings - off, one, many)] : [];
+    return off > 0 ? ['backups are turned off', ...others] : others;
   }
   const coverage = (diff.coverage ?? []).filter((one) => isLoss(one) && ids.has(keyId(one.key)));
   return coverageHeadline({ ...diff, coverage, deletions: [] }).map(withoutStop);
