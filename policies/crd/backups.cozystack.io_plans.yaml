@@ -106,6 +106,12 @@ spec:
                       description: Five-field cron expression, in UTC unless prefixed with CRON_TZ=<zone>. The Error condition reports an invalid expression.
                       type: string
                       maxLength: 1000
+                concurrencyPolicy:
+                  description: Forbid holds a slot while an earlier BackupJob is unfinished. The annotation minutehand.dev/concurrency-policy takes precedence.
+                  type: string
+                  enum:
+                    - Allow
+                    - Forbid
             status:
               description: Observed state of the schedule.
               type: object

@@ -208,6 +208,27 @@ spec:
                       default: Retain
                       nullable: true
                   nullable: true
+                readiness:
+                  description: What the Ready condition reports.
+                  type: object
+                  properties:
+                    mode:
+                      description: With RunOutcome, failed slots make Ready false.
+                      type: string
+                      enum:
+                        - Reconciled
+                        - RunOutcome
+                      default: Reconciled
+                      nullable: true
+                    failureThreshold:
+                      description: Number of slots that must fail in a row.
+                      type: integer
+                      minimum: 1
+                      maximum: 4294967295
+                      format: int64
+                      default: 1
+                      nullable: true
+                  nullable: true
               x-kubernetes-validations:
                 - rule: has(self.policyRef) != has(self.policySelector)
                   message: policyRef and policySelector are both set or both missing; set exactly one of spec.policyRef and spec.policySelector

@@ -209,13 +209,14 @@ function testPlan(serverOf: () => ApiServer): void {
     const held = formatInstant(instant(SLOT + 3600));
     await patchStatus(server, at(BACKUP_JOB, first), { phase: 'Running', startedAt: formatInstant(NOW) });
     const condition = {
-      type: 'RunSkipped',
+      type: 'RunHeld',
       status: 'True',
-      reason: 'PreviousRunActive',
+      reason: 'RunSkipped',
       message: held,
       lastTransitionTime: held,
     };
-    await patchStatus(server, at(PLAN, 'db'), { conditions: [condition] }, 'backup-controller');
+    const status = { conditions: [condition], lastScheduleTime: held };
+    await patchStatus(server, at(PLAN, 'db'), status, 'backup-controller');
     const later = instant(SLOT + 4200);
     await tick(later);
     expect(await names(BACKUP_JOB)).toEqual([first]);

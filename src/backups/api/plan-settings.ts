@@ -4,6 +4,7 @@ import type { Finding, KindSetting, Settings } from '#core/kind/kind.ts';
 import { ANNOTATION_PREFIX, DST_ANNOTATION, SUSPEND_ANNOTATION } from '#core/object/annotations.ts';
 import { PLAN_ANNOTATIONS } from '#core/object/known-keys.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { textAt } from '#core/object/value-at.ts';
 import { type GfsRule, keepsNothing } from '#core/run/gfs.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { readTime } from '#core/time/written-time.ts';
@@ -135,15 +136,16 @@ function misspellings(keys: readonly string[]): Finding[] {
   });
 }
 
-/** A setting as it is written in the Plan's annotation, or else in the configuration. */
+/** A setting as it is written in the Plan's annotation, or else in its spec or the configuration. */
 export function planSettingText(
   plan: KubeObject | undefined,
   settings: Pick<Settings, 'kindDefaults'>,
   name: Name,
 ): string | undefined {
-  return (
-    plan?.metadata.annotations?.[SETTINGS[name].annotation] ?? settings.kindDefaults?.[PLAN_KIND_ID]?.[name]
-  );
+  // Cozystack's CRD fills in Allow, which must not override the configuration.
+  const forbids = name === 'concurrencyPolicy' && textAt(plan?.spec, name) === 'Forbid';
+  const fallback = forbids ? 'Forbid' : settings.kindDefaults?.[PLAN_KIND_ID]?.[name];
+  return plan?.metadata.annotations?.[SETTINGS[name].annotation] ?? fallback;
 }
 
 /** Reads a Plan's annotations over the configured defaults. Any finding turns off retention and history limits. */

@@ -7,12 +7,11 @@ import { OWNER_UID_ANNOTATION, SUSPEND_ANNOTATION } from '#core/object/annotatio
 import { conditionOf, isConditionTrue, withCondition } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
-import { textMember } from '#core/object/value-at.ts';
 import { EVERY } from '#core/slot/macro.ts';
 import { firstAfter } from '#core/slot/search.ts';
 import { withoutLowerBound } from '#core/slot/timing.ts';
 import { parseGoDuration } from '#core/time/duration.ts';
-import { type Instant, parseInstant } from '#core/time/instant.ts';
+import type { Instant } from '#core/time/instant.ts';
 import { HOUR } from '#core/time/units.ts';
 import { type PlanSchedule, timingOf } from './schema.ts';
 
@@ -66,20 +65,6 @@ export function droppedSlotNotes(decision: Decision, now: Instant): readonly Fin
     slot = next;
   }
   return [];
-}
-
-const HELD_CONDITION = 'RunSkipped';
-
-/** Versions that set this condition treat every Plan as `Forbid`. They remove it when they next start a run. */
-export function isHeldByCozystack({ status }: KubeObject): boolean {
-  return isConditionTrue(status, HELD_CONDITION);
-}
-
-/** The first time in the condition's message is the slot. Its transition time is that of the first held slot. */
-export function heldSlotOf({ status }: KubeObject): Instant | undefined {
-  const condition = conditionOf(status, HELD_CONDITION);
-  const [named = ''] = /\d{4}-\d\d-\d\dT[\d:]{8}Z/.exec(textMember(condition, 'message') ?? '') ?? [];
-  return parseInstant(named) ?? timeOf(readTime(condition, 'lastTransitionTime'));
 }
 
 /** Cozystack sets no limit, and only some of its strategies name a Job after the BackupJob. */

@@ -39,10 +39,8 @@ import {
   COZYSTACK_WINDOW_SECONDS,
   cozystackTiming,
   droppedSlotNotes,
-  heldSlotOf,
   IGNORED_SUSPENSION,
   isAlsoScheduled,
-  isHeldByCozystack,
   withOtherScheduler,
 } from './cozystack.ts';
 import { cronJobFieldFix, withScheduleFix } from './hints.ts';
@@ -139,14 +137,12 @@ function scheduleOf(
   const isOwn = !isObserved(context);
   const isPaused = own.suspend === 'true';
   const ignoresPause = !isOwn || isAlsoScheduled(object);
-  const isHeld = isHeldByCozystack(object) && hasOtherWriter(object, context);
   return {
     object,
     suspended: isOwn && isPaused,
     ...(ignoresPause && { ignoredSuspension: IGNORED_SUSPENSION }),
     ...(!isOwn && { minSpacingSeconds: COZYSTACK_WINDOW_SECONDS }),
-    ...(isHeld && { heldSlot: heldSlotOf(object) }),
-    concurrency: isHeld ? 'Forbid' : (isOwn && own.concurrencyPolicy) || 'Allow',
+    concurrency: (isOwn ? own.concurrencyPolicy : spec.concurrencyPolicy) ?? 'Allow',
     timing: planTiming(object, spec, own, context),
     anchor: anchor.at,
     anchorFrom: anchor.from,
@@ -210,7 +206,11 @@ export const backupPlan: ScheduleKind = {
     'spec.applicationRef': Object.keys(TypedReference.shape),
     'spec.schedule': Object.keys(PlanSchedule.shape),
   },
-  defaults: { '/spec/applicationRef/apiGroup': APPLICATION_GROUP, '/spec/schedule/type': 'cron' },
+  defaults: {
+    '/spec/applicationRef/apiGroup': APPLICATION_GROUP,
+    '/spec/schedule/type': 'cron',
+    '/spec/concurrencyPolicy': 'Allow',
+  },
   rules: {
     suspendedSlots: 'consumed',
     heldSlots: 'kept',

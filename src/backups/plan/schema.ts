@@ -12,6 +12,7 @@ export const PlanSpec = z.object({
   applicationRef: TypedReference,
   backupClassName: z.string().check(z.minLength(1)),
   schedule: PlanSchedule,
+  concurrencyPolicy: z.optional(z.enum(['Allow', 'Forbid'])),
 });
 export type PlanSpec = z.infer<typeof PlanSpec>;
 

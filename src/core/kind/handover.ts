@@ -174,6 +174,7 @@ export function openHandedOver(kind: ScheduleKind, object: KubeObject, context: 
     ...context,
     settings: { ...context.settings, writers },
     handedOver: true,
+    nativeStatus: object.status,
   });
   if (opened.state === 'invalid') return opened;
   const { schedule } = opened;

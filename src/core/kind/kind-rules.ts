@@ -63,6 +63,8 @@ export interface KindRules {
     readonly sharedFields: readonly string[];
     /** The label by which the native history limit finds runs. Without one, it uses the controller reference. */
     readonly historyLabel?: string;
+    /** Its value for a schedule's name, if the controller has its own way to shorten one. */
+    readonly historyLabelValue?: (name: string) => string;
     /** The status field that lists the active runs, if the controller adds only those that it created itself. */
     readonly activeField?: string;
     /** The admission policy lets `Replace` delete only the runs that Minutehand created. */

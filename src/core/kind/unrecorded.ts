@@ -85,7 +85,7 @@ export function withProvisionalTtl(unrecorded: KubeObject, { schedule }: Subject
 
 /** The merge patch that undoes `asUnrecorded` and `asUnrecordedBackfill`. */
 export function markRecordedPatch({ metadata }: KubeObject, { kind, schedule }: Subject): JsonObject {
-  const label = kind.rules.handover?.historyLabel;
+  const { historyLabel: label, historyLabelValue = labelValue } = kind.rules.handover ?? {};
   const { name, uid } = schedule.object.metadata;
   const ttl = /^ttl=(\d+)$/.exec(metadata.annotations?.[UNRECORDED_ANNOTATION] ?? '')?.[1];
   const owners = (metadata.ownerReferences ?? []).map((owner) => ({
@@ -95,7 +95,9 @@ export function markRecordedPatch({ metadata }: KubeObject, { kind, schedule }: 
   return {
     metadata: {
       annotations: { [UNRECORDED_ANNOTATION]: null },
-      ...(label === undefined ? { ownerReferences: owners } : { labels: { [label]: labelValue(name) } }),
+      ...(label === undefined
+        ? { ownerReferences: owners }
+        : { labels: { [label]: historyLabelValue(name) } }),
     },
     ...(ttl !== undefined && { spec: { ttlSecondsAfterFinished: Number(ttl) } }),
   };

@@ -18,3 +18,7 @@ export function workloadName(
   const owned = candidates.filter((one) => isControlledBy(one, uid)).map(({ metadata }) => metadata.name);
   return owned.includes(usual) ? usual : (owned[0] ?? usual);
 }
+
+export function workloadNamespace({ workload }: Pick<RunsCapability, 'workload'>, run: KubeObject): string {
+  return workload?.namespaceOf?.(run) ?? run.metadata.namespace ?? '';
+}

@@ -63,6 +63,8 @@ export function inferredRun(object: KubeObject, phase: RunPhase): Run {
 export interface PodSelector {
   readonly label: string;
   readonly values: readonly string[];
+  /** By default, that of the run. */
+  readonly namespace?: string;
   /** A run without any of these pods makes no progress. */
   readonly isRequired?: boolean;
 }

@@ -72,7 +72,7 @@ export function podsOfRun(
 ): readonly KubeObject[] | undefined {
   const selector = series.podsOf(run);
   if (selector === undefined) return undefined;
-  const namespace = namespaceOf(run.object);
+  const namespace = selector.namespace ?? namespaceOf(run.object);
   const { kind } = run.object;
   const { uid } = run.object.metadata;
   return evidence
@@ -89,7 +89,7 @@ export function inspectRun(
   const selector = series.podsOf(run);
   if (selector === undefined) return {};
   const pods = podsOfRun(series, run, evidence);
-  const events = evidence.warnings(namespaceOf(run.object));
+  const events = evidence.warnings(selector.namespace ?? namespaceOf(run.object));
   const causes = selector.values.flatMap((value) => {
     const own = (pods ?? []).filter(({ metadata }) => metadata.labels?.[selector.label] === value);
     return jobCause(value, own, events) ?? [];
@@ -166,11 +166,12 @@ export function nearestWarning(
   includesRun = true,
 ): Cause | undefined {
   const { object } = run;
-  const jobs = series.podsOf(run)?.values ?? [];
+  const { values: jobs = [], namespace = namespaceOf(object) } = series.podsOf(run) ?? {};
+  const beside = { ...object, metadata: { ...object.metadata, namespace } };
   // A run without an object shares its names with earlier runs.
   const after = object === series.object ? (run.slot ?? 0) - 1 : 0;
   const isOfJob = (name: string, kind: string): boolean => kind === 'Job' && jobs.includes(name);
-  const ofJobs = jobs.length === 0 ? undefined : latestWarning(object, evidence, after, isOfJob);
+  const ofJobs = jobs.length === 0 ? undefined : latestWarning(beside, evidence, after, isOfJob);
   return ofJobs ?? (includesRun ? latestWarning(object, evidence, after) : undefined);
 }
 

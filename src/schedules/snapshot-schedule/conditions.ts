@@ -5,6 +5,7 @@ import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { itemsAt } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import type { BlockedTarget, RunPlan } from '#core/run/plan.ts';
+import { plural } from '#core/text/plural.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { ResolvedSchedule } from './pin.ts';
 import type { EffectiveTiming } from './timing.ts';
@@ -57,10 +58,23 @@ function kstatus(current: 'Ready' | 'Reconciling' | 'Stalled', reason: string, m
   );
 }
 
+/** A suspended schedule stays ready, because no run could clear its failures. */
+function whenScheduled(
+  { suspended, failureThreshold = Infinity }: ResolvedSchedule,
+  failures: number,
+): Draft[] {
+  if (suspended) return kstatus('Ready', 'Suspended', 'spec.schedule.suspend is true');
+  if (failures < failureThreshold) return kstatus('Ready', 'Scheduled', 'the next slot is computed');
+  const message = `${plural(failures, 'slot has', 'slots have')} failed since the last success, and spec.readiness.mode is RunOutcome`;
+  return kstatus('Stalled', 'LastRunFailed', message);
+}
+
 function readiness(
   { decision, outcomes }: SettleInput,
-  { schedule, suspended, missing }: ResolvedSchedule,
+  reading: ResolvedSchedule,
+  failures: number,
 ): readonly Draft[] {
+  const { schedule, suspended, missing } = reading;
   const blockers = blockersOf(decision).map(({ what }) => what);
   // A referent that blocked an earlier slot is reported for as long as it is missing.
   const wasBlocked = !suspended && hadCondition(schedule, 'Ready', 'False', 'MissingDependency');
@@ -69,10 +83,7 @@ function readiness(
   for (const create of outcomes.creates)
     if (create.state === 'refused' || create.state === 'failed')
       return kstatus('Reconciling', FAILED_CREATE, `creating a Snapshot failed: ${create.message}`);
-  if (decision.state !== 'badTiming' && decision.state !== 'never')
-    return suspended
-      ? kstatus('Ready', 'Suspended', 'spec.schedule.suspend is true')
-      : kstatus('Ready', 'Scheduled', 'the next slot is computed');
+  if (decision.state !== 'badTiming' && decision.state !== 'never') return whenScheduled(reading, failures);
   const message =
     decision.state === 'never'
       ? `the schedule ${JSON.stringify(decision.timing.expression)} never fires`
@@ -136,11 +147,15 @@ function fanout(plan: RunPlan | undefined): readonly Draft[] {
 }
 
 /** Returns all conditions, preserving those of other types. */
-export function conditionsOf(input: SettleInput, reading: ResolvedSchedule): readonly Json[] {
+export function conditionsOf(
+  input: SettleInput,
+  reading: ResolvedSchedule,
+  failures: number,
+): readonly Json[] {
   const { decision, now } = input;
   const held = decision.state === 'held' ? decision : undefined;
   const drafts = [
-    ...readiness(input, reading),
+    ...readiness(input, reading, failures),
     ...ambiguity(reading.effective),
     // These are written as True or False, so that they clear when the hold ends.
     runnable(held),

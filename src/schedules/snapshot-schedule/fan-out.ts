@@ -1,16 +1,16 @@
 import type { Referents } from '#core/model/referents.ts';
 import { FULL_NAME_ANNOTATION } from '#core/object/annotations.ts';
 import { compareText } from '#core/object/key.ts';
-import { labelValue } from '#core/object/label-value.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { type NamedRun, runAnnotations } from '#core/run/marks.ts';
 import type { BlockedTarget, OmittedTarget, PlannedRun, RunPlan } from '#core/run/plan.ts';
+import { formatInstant } from '#core/time/instant.ts';
 import { readLabelSelector } from '#kubernetes/api/label-selector.ts';
 import { PERSISTENT_VOLUME_CLAIM } from '#kubernetes/api/resources.ts';
 import { ADVICE } from './advice.ts';
-import { groupName, type RunNameParts, snapshotName } from './names.ts';
+import { groupName, nameLabel, type RunNameParts, snapshotName } from './names.ts';
 import {
   foreignNamespace,
   type Policy,
@@ -20,6 +20,7 @@ import {
 } from './policy.ts';
 import {
   GROUP_LABEL,
+  KOPIUR_SLOT,
   MANAGED_BY_LABEL,
   ORIGIN_LABEL,
   POLICY_LABEL,
@@ -53,8 +54,13 @@ function specOf(
 
 /** Records the full form of names that were truncated in labels. */
 function fullNames(names: readonly string[]): Readonly<Record<string, string>> {
-  const cut = names.filter((name) => labelValue(name) !== name);
+  const cut = names.filter((name) => nameLabel(name) !== name);
   return cut.length === 0 ? {} : { [FULL_NAME_ANNOTATION]: cut.join(',') };
+}
+
+/** Kopiur counts a Snapshot's result by its slot, which it cannot read from a shortened name. */
+function slotForKopiur(schedule: string, { name, slot }: NamedRun): Readonly<Record<string, string>> {
+  return slot === undefined || name.startsWith(`${schedule}-`) ? {} : { [KOPIUR_SLOT]: formatInstant(slot) };
 }
 
 /**
@@ -77,12 +83,13 @@ function buildSnapshot(
       labels: {
         [MANAGED_BY_LABEL]: 'kopiur',
         [ORIGIN_LABEL]: run.slot === undefined ? 'manual' : 'scheduled',
-        [POLICY_LABEL]: labelValue(policy.name),
-        ...(run.slot === undefined ? {} : { [SCHEDULE_LABEL]: labelValue(name) }),
+        [POLICY_LABEL]: nameLabel(policy.name),
+        ...(run.slot === undefined ? {} : { [SCHEDULE_LABEL]: nameLabel(name) }),
         ...(run.group === undefined ? {} : { [GROUP_LABEL]: run.group }),
       },
       annotations: {
         ...runAnnotations(schedule, run.slot),
+        ...slotForKopiur(name, run),
         ...fullNames(run.slot === undefined ? [policy.name] : [name, policy.name]),
       },
     },

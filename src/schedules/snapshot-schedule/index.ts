@@ -10,13 +10,14 @@ import { SNAPSHOT_RULES } from './backups.ts';
 import { FAILED_CREATE } from './conditions.ts';
 import { repositoriesNamedBy } from './lanes.ts';
 import { lifecycle } from './lifecycle.ts';
-import { isPrunableFailure, moverJobName, phaseOf, policyOf, runKeys } from './observe.ts';
+import { nameLabel } from './names.ts';
+import { isPrunableFailure, moverJobName, moverNamespace, phaseOf, policyOf, runKeys } from './observe.ts';
 import { openSnapshotSchedule } from './open.ts';
 import { instantOf, slotField } from './pin.ts';
 import { REFERENTS } from './referents.ts';
 import { KIND_ID, PRUNED_BY, SCHEDULE, SCHEDULE_LABEL, SNAPSHOT } from './resources.ts';
 import { isRetentionCandidate, retention } from './retention.ts';
-import { DEFAULTS, Deletion, PolicyRef, ScheduleSpec, ScheduleTimingSpec } from './schema.ts';
+import { DEFAULTS, Deletion, PolicyRef, Readiness, ScheduleSpec, ScheduleTimingSpec } from './schema.ts';
 import { STATUS_FIELDS } from './status.ts';
 
 /** Whether two Snapshots back up the same source to the same repository, under the same policy. */
@@ -41,7 +42,7 @@ export const snapshotSchedule: ScheduleKind = {
   referents: REFERENTS,
   sharedReferents: repositoriesNamedBy,
   jobSuffix: '',
-  workload: { resource: JOB, phaseOf: jobPhase, recordedName: moverJobName },
+  workload: { resource: JOB, phaseOf: jobPhase, recordedName: moverJobName, namespaceOf: moverNamespace },
   retention,
   knownFields: {
     spec: Object.keys(ScheduleSpec.shape),
@@ -49,12 +50,15 @@ export const snapshotSchedule: ScheduleKind = {
     'spec.policySelector': ['matchLabels', 'matchExpressions'],
     'spec.schedule': Object.keys(ScheduleTimingSpec.shape),
     'spec.deletion': Object.keys(Deletion.shape),
+    'spec.readiness': Object.keys(Readiness.shape),
   },
   defaults: {
     '/spec/schedule/suspend': false,
     '/spec/schedule/runOnCreate': false,
     '/spec/schedule/concurrencyPolicy': DEFAULTS.concurrencyPolicy,
     '/spec/failedJobsHistoryLimit': DEFAULTS.failedJobsHistoryLimit,
+    '/spec/readiness/mode': 'Reconciled',
+    '/spec/readiness/failureThreshold': DEFAULTS.failureThreshold,
   },
   rules: {
     suspendedSlots: 'consumed',
@@ -72,8 +76,9 @@ export const snapshotSchedule: ScheduleKind = {
     handover: {
       slotField: 'nextSchedule',
       nativeFields: ['conditions'],
-      sharedFields: ['observedGeneration'],
+      sharedFields: ['observedGeneration', 'lastSuccessfulSchedule', 'consecutiveFailures'],
       historyLabel: SCHEDULE_LABEL,
+      historyLabelValue: nameLabel,
     },
     // Snapshots have no owner reference, so that they survive the deletion of the schedule.
     ownedBy: 'controllerOrMark',

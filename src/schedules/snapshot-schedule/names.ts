@@ -19,6 +19,18 @@ export interface RunNameParts {
 /** Snapshot names must be valid label values, because their Jobs have the same name and put it in a pod label. */
 const MAX_NAME = 63;
 const HASH = 8;
+/** What is left of a name beside a hash of 64 bits. */
+const WIDE_HEAD = MAX_NAME - 17;
+
+/** Shortens a name to a label value as Kopiur does, which selects a schedule's and a policy's Snapshots by it. */
+export function nameLabel(name: string): string {
+  return name.length <= MAX_NAME ? name : `${name.slice(0, WIDE_HEAD).replace(/-+$/, '')}-${fnv1a64(name)}`;
+}
+
+/** The name of a Snapshot's Job in Kopiur's own namespace. */
+export function centralJobName(namespace: string, snapshot: string): string {
+  return `${cut(snapshot, WIDE_HEAD)}-${fnv1a64(`${namespace}/${snapshot}`)}`;
+}
 
 interface NameSegments {
   readonly owner: string;

@@ -10,7 +10,7 @@ import { memberAt, textMember } from '#core/object/value-at.ts';
 import { belongsTo } from '#core/run/ownership.ts';
 import type { Run, RunPhase } from '#core/run/phase.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
-import { slotFromSnapshotName } from './names.ts';
+import { centralJobName, nameLabel, slotFromSnapshotName } from './names.ts';
 import { SCHEDULE_LABEL } from './resources.ts';
 
 /** Runs without a timestamp are pruned first. */
@@ -46,6 +46,16 @@ export function moverJobName({ status }: KubeObject): string | undefined {
   return textMember(memberAt(status, 'job'), 'name') || undefined;
 }
 
+/**
+ * Under a repository's `execution.mode: Central`, the Job runs in Kopiur's namespace. Its name must be that of this
+ * Snapshot, or whoever can write the status could have the logs of any Job reported.
+ */
+export function moverNamespace(run: KubeObject): string | undefined {
+  const { namespace = '', name } = run.metadata;
+  const recorded = textMember(memberAt(run.status, 'job'), 'namespace');
+  return recorded && moverJobName(run) === centralJobName(namespace, name) ? recorded : undefined;
+}
+
 function isRunning(run: KubeObject): boolean {
   return phaseValue(run) === 'Running' && run.metadata.deletionTimestamp === undefined;
 }
@@ -69,15 +79,21 @@ export function runKeys(run: KubeObject): readonly string[] {
   return keys;
 }
 
+/** Stored Snapshots can have a long name in Minutehand's own short form. */
+function labelsFor(name: string): readonly string[] {
+  return nameLabel(name) === name ? [name] : [nameLabel(name), labelValue(name)];
+}
+
 export function ownKeys({ metadata: { name, namespace, uid } }: KubeObject): readonly string[] {
-  const byLabel = scheduleKey(namespace, labelValue(name));
-  return uid === undefined ? [byLabel] : [byLabel, uid];
+  const byLabel = labelsFor(name).map((label) => scheduleKey(namespace, label));
+  return uid === undefined ? byLabel : [...byLabel, uid];
 }
 
 /** Ownership needs a matching uid in addition to the label or controller reference. */
 function isOwn(run: KubeObject, schedule: KubeObject): boolean {
   const { uid, name } = schedule.metadata;
-  const claimed = run.metadata.labels?.[SCHEDULE_LABEL] === labelValue(name) || isControlledBy(run, uid);
+  const claimed =
+    labelsFor(name).includes(run.metadata.labels?.[SCHEDULE_LABEL] ?? '') || isControlledBy(run, uid);
   return claimed && belongsTo(run, uid, 'controllerOrMark');
 }
 

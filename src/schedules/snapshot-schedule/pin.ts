@@ -57,6 +57,10 @@ export interface ResolvedSchedule {
   readonly targetsKnown: boolean;
   /** The schedule uses policyRef. */
   readonly single: boolean;
+  /** Set if Kopiur counts the results of a handed-over schedule: the last slot that it has counted. */
+  readonly kopiurCount: { readonly upTo: Instant | undefined } | undefined;
+  /** The number of failed slots that makes `Ready` false, if `spec.readiness` asks for that. */
+  readonly failureThreshold: number | undefined;
 }
 
 export function instantOf(field: SlotField | undefined): Instant | undefined {

@@ -32,6 +32,7 @@ export const ORIGIN_LABEL = `${GROUP}/origin`;
 export const SCHEDULE_LABEL = `${GROUP}/schedule`;
 export const POLICY_LABEL = `${GROUP}/config`;
 export const GROUP_LABEL = `${GROUP}/group`;
+export const KOPIUR_SLOT = `${GROUP}/slot`;
 export const MANAGED_BY_LABEL = 'app.kubernetes.io/managed-by';
 /** Marks a deletion as pruning. Kopiur treats unmarked deletions as a possible attack on the repository. */
 export const PRUNED_BY = `${GROUP}/pruned-by`;

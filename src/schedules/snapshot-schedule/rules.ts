@@ -113,12 +113,12 @@ const HASHED_DATE = warning(
 );
 
 /** The only durations that Kopiur reads. */
-const ONE_WHOLE_UNIT = /^\s*\+?\d+[hms]?\s*$/;
+const WHOLE_UNITS = /^\s*(?:\+?\d+[hms]?|(?:\d+[hms])+)\s*$/;
 
 /** Warns about values that Minutehand can schedule but that Kopiur does not accept. */
 function operatorFindings({ cron = '', jitter = '' }: CheckableSpecFields['schedule']): Finding[] {
   const findings = splitWords(cron).slice(2, 4).includes('H') ? [HASHED_DATE] : [];
-  const seconds = ONE_WHOLE_UNIT.test(jitter) ? undefined : parseJitter(jitter);
+  const seconds = WHOLE_UNITS.test(jitter) ? undefined : parseJitter(jitter);
   if (seconds === undefined) return findings;
   const why = 'Kopiur rejects or ignores the value, depending on its version';
   const fix = `use ${seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`}`;

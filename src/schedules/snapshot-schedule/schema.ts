@@ -29,16 +29,26 @@ export const ScheduleTimingSpec = z.object({
 
 export const Deletion = z.object({ onScheduleDelete: z.optional(z.enum(['Retain', 'Delete'])) });
 
+export const Readiness = z.object({
+  mode: z.optional(z.enum(['Reconciled', 'RunOutcome'])),
+  failureThreshold: z.optional(z.int().check(z.minimum(1), z.maximum(MAX_UINT32))),
+});
+
 export const ScheduleSpec = z.object({
   policyRef: z.optional(PolicyRef),
   policySelector: z.optional(Selector),
   schedule: ScheduleTimingSpec,
   failedJobsHistoryLimit: z.optional(Count),
   deletion: z.optional(Deletion),
+  readiness: z.optional(Readiness),
 });
 export type ScheduleSpec = z.infer<typeof ScheduleSpec>;
 
-export const DEFAULTS = { failedJobsHistoryLimit: 10, concurrencyPolicy: 'Forbid' } as const;
+export const DEFAULTS = {
+  failedJobsHistoryLimit: 10,
+  concurrencyPolicy: 'Forbid',
+  failureThreshold: 1,
+} as const;
 
 export const RepositoryRef = z.object({
   kind: z.optional(z.enum(['Repository', 'ClusterRepository'])),

@@ -4,7 +4,7 @@ import { runOnObjects } from '#test/support/run-on-objects.ts';
 
 const config = { backupPlan: 'observe' };
 
-describe("an observed Plan with Cozystack's RunSkipped condition", () => {
+describe('an observed Plan with spec.concurrencyPolicy: Forbid', () => {
   const SUCCEEDED = `phase: Succeeded, completedAt: "2027-03-01T03:20:00Z" }
 ---
 apiVersion: backups.cozystack.io/v1alpha1
@@ -18,15 +18,14 @@ spec:
 status: { phase: Ready }`;
   const ENDED = [/phase: Running.*/, SUCCEEDED] as const;
   const DELETED = [/---\napiVersion: \S+\nkind: BackupJob[\s\S]*/, ''] as const;
-  const LATER_SLOT = ['db-30064440 is unfinished', 'the run for 2027-03-01T04:00:00Z is held'] as const;
+  const SKIPPED = ['lastScheduleTime: "2027-03-01T02', 'lastScheduleTime: "2027-03-01T03'] as const;
 
   test.each([
     ['a running backup', '03:10', [], 'unknown'],
-    ['a backup that has ended since', '03:30', [ENDED], 'healthy'],
-    ['a backup that was deleted since', '03:30', [DELETED], 'unknown'],
-    ['a later slot in its message', '04:30', [DELETED, LATER_SLOT], 'unknown'],
-    ['no run for the slot after the held one', '04:30', [ENDED], 'overdue'],
-    ['the status False', '03:10', [['"True"', '"False"']], 'overdue'],
+    ['a backup that has ended since', '03:30', [ENDED, SKIPPED], 'healthy'],
+    ['a backup that was deleted since', '03:30', [DELETED, SKIPPED], 'unknown'],
+    ['no run for the slot after the held one', '04:30', [ENDED, SKIPPED], 'overdue'],
+    ['Allow in its place', '03:10', [['Forbid', 'Allow']], 'overdue'],
     ['a backup that has run for ten hours', '12:10', [], 'stuck'],
   ] as const)('and %s at %s has the expected health', async (_name, time, edits, health) => {
     const objects = releasedObjects('held-slot.yaml', ...edits);
@@ -40,6 +39,32 @@ status: { phase: Ready }`;
     expect(stdout).toContain('"held"');
   });
 });
+
+test.each([
+  ['Forbid', undefined, undefined, 'held'],
+  ['Forbid', 'Allow', undefined, 'fired'],
+  ['Forbid', undefined, 'Allow', 'held'],
+  ['Allow', undefined, undefined, 'fired'],
+  ['Allow', undefined, 'Forbid', 'held'],
+  ['Allow', 'Forbid', undefined, 'held'],
+])(
+  'the field %s, the annotation %s and the default %s leave an overlapping slot %s',
+  async (field, annotation, concurrencyPolicy, verdict) => {
+    const annotations = JSON.stringify({ 'minutehand.dev/concurrency-policy': annotation });
+    const objects = releasedObjects(
+      'held-slot.yaml',
+      ['concurrencyPolicy: Forbid', `concurrencyPolicy:  ${field}`],
+      ['uid: plan-1, creation', `uid: plan-1, annotations: ${annotations}, creation`],
+    );
+    const options = {
+      now: '2027-03-01T03:00:20Z',
+      config: { backupPlan: 'manage', plan: { concurrencyPolicy } },
+    };
+    const { stdout } = await runOnObjects(['plan'], objects, options);
+    expect(stdout).toContain(`"${verdict}"`);
+    expect(stdout).not.toContain('UnknownField');
+  },
+);
 
 describe('a Plan with a name of 49 characters', () => {
   const objects = releasedObjects('long-plan-name.yaml');

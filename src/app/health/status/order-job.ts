@@ -4,7 +4,7 @@ import { objectsIn } from '#app/session/load/list.ts';
 import type { Session } from '#app/session/load/session.ts';
 import { BACKUP, RESTORE_JOB } from '#backups/api/resources.ts';
 import { testJobName, verificationOf } from '#backups/restore-test/verification.ts';
-import { workloadName } from '#core/kind/workload.ts';
+import { workloadName, workloadNamespace } from '#core/kind/workload.ts';
 import type { LogTail } from '#core/model/container-log.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Listing } from '#core/model/observed.ts';
@@ -33,8 +33,9 @@ export async function readOrderPods(
   object: KubeObject,
 ): Promise<{ readonly job: string; readonly listing: Listing }> {
   const job = jobNameOf(session, object);
+  const kind = session.ports.kinds.find(({ run }) => run.kind === object.kind);
   const listing = await session.store.list(POD, {
-    namespaces: [object.metadata.namespace ?? ''],
+    namespaces: [workloadNamespace(kind ?? {}, object)],
     anyOf: { label: JOB_NAME_LABEL, values: [job] },
     optional: true,
     records: 'none',

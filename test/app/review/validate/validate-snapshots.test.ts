@@ -170,8 +170,8 @@ describe('validate of a SnapshotSchedule', () => {
       '6:20 warning spec.schedule.cron has H as the day of the month or the month',
     ],
     [
-      'jitter with two units, which Kopiur does not apply',
-      schedule(`${REF}  schedule: {cron: H 2 * * *, jitter: 1h30m}\n`),
+      'jitter with a fraction, which Kopiur does not apply',
+      schedule(`${REF}  schedule: {cron: H 2 * * *, jitter: 1.5h}\n`),
       '6:39 warning spec.schedule.jitter is not a whole number of hours, minutes or seconds',
     ],
     [

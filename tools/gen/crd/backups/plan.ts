@@ -13,6 +13,10 @@ const planNotes: Notes<typeof PlanSpec> = {
   fields: {
     applicationRef: typedReferenceNotes('The application, in the same namespace.'),
     backupClassName: { description: 'Name of the BackupClass to use.', more: OBJECT_NAME },
+    concurrencyPolicy: {
+      description:
+        'Forbid holds a slot while an earlier BackupJob is unfinished. The annotation minutehand.dev/concurrency-policy takes precedence.',
+    },
     schedule: {
       description: 'The times at which backups start.',
       fields: {

@@ -105,6 +105,17 @@ const specNotes: Notes<typeof ScheduleSpec> = {
       default: DEFAULTS.failedJobsHistoryLimit,
       more: INT64,
     },
+    readiness: {
+      description: 'What the Ready condition reports.',
+      fields: {
+        mode: { description: 'With RunOutcome, failed slots make Ready false.', default: 'Reconciled' },
+        failureThreshold: {
+          description: 'Number of slots that must fail in a row.',
+          default: DEFAULTS.failureThreshold,
+          more: INT64,
+        },
+      },
+    },
     deletion: {
       description: 'Ignored. Deleting a schedule never deletes its Snapshots.',
       fields: {
