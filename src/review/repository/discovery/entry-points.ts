@@ -183,7 +183,7 @@ function entriesFor(file: string, overlays: Overlays, context: WalkContext): rea
     );
   if (findKustomizationFile(directory, checkout) !== undefined) return [];
   // Without a sync path, it is not known whether subdirectories are applied too.
-  const siblings = artifactView(checkout)
+  const siblings = (artifact.has(directory) ? artifact : checkout)
     .children(directory)
     .filter((one) => /\.ya?ml$/.test(one));
   return siblings.includes(file) ? [{ ...filesEntry(directory, siblings, directory), file }] : [];
