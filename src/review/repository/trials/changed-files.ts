@@ -24,12 +24,7 @@ import { isFileChanged } from '#review/repository/walk/documents.ts';
 import type { RenderedObject } from '#review/repository/walk/rendered-object.ts';
 import type { UnresolvedRender } from '#review/repository/walk/unresolved-render.ts';
 import { parseIfYaml } from '#source/comparable.ts';
-import {
-  type ChangedValues,
-  changedValuesIn,
-  findNestedTooDeep,
-  findUnusedValues,
-} from './changed-values.ts';
+import { type ChangedValues, changedValuesIn, findUnusedValues } from './changed-values.ts';
 import { tryTemplate } from './chart-trial.ts';
 import { findDuplicateKeys } from './duplicate-keys.ts';
 import { tryManifest } from './manifest-trial.ts';
@@ -190,7 +185,6 @@ export async function accountForChangedFiles(versions: Versions, isScoped: boole
   const problems = [
     ...findUnlistedFiles(base, head, withSchedules),
     ...values.flatMap((one) => findUnusedValues(one, versions)),
-    ...values.flatMap((one) => findNestedTooDeep(one, affected, versions)),
     ...findDuplicateKeys(schedulesOf(base), schedulesOf(head), head),
     ...trials.flatMap((one) => one.problems),
   ];
