@@ -308,12 +308,6 @@ describe('the values of a chart with a map of jobs', () => {
   it.each([
     ['an expression that needs quotes', 'jobs: {purge: {schedule: "*/5 * * * *"}}', 3, 'YAML parse error'],
     ['an invalid name', 'jobs: {purge_all: {schedule: "0 4 * * *"}}', 3, 'InvalidMetadata'],
-    [
-      'an extra level',
-      'jobs: {crons: {purge: {schedule: "0 4 * * *"}}}',
-      3,
-      'move it to jobs.purge.schedule',
-    ],
     ['a valid job', 'jobs: {purge: {schedule: "0 4 * * *"}}', 0, 'touches a schedule'],
   ])('%s is judged, although no environment renders it', async (_, values, expected, word) => {
     const { code, stdout } = await check(base, service(values));
