@@ -40,7 +40,8 @@ test.each([
   ['keys that never came back', DROPPED, '', true],
   ['an error in the build', `${DROPPED}#keys add`, FULL, true],
   ['an error in the drop', '#keys drop', 'ERROR 1553 (HY000) at line 7: Cannot drop index', true],
-  ['an error in the rows', DROPPED, 'ERROR 1114 (HY000) at line 8: The table is full', false],
+  ['no room to sort the first rows', DROPPED, 'ERROR 1030 (HY000) at line 8: Got error 168', true],
+  ['another error in the rows', DROPPED, 'ERROR 1114 (HY000) at line 8: The table is full', false],
   ['a connection lost in the build', `${DROPPED}#keys add`, 'ERROR 2013 (HY000) at line 9: Lost', false],
 ])('after %s (%j, %j), the load is repeated: %s', async (_, output, error, expected) => {
   const script = `if have_keys_failed ${error ? 1 : 0}; then echo true; else echo false; fi`;

@@ -13,11 +13,13 @@ late_keys_above() {
   fi
 }
 
-# Whether the server has rejected a change of keys, as it does without room to sort, or has changed a definition.
+# Whether the server has lacked room to sort, has rejected a change of keys, or has changed a definition.
 have_keys_failed() {
   local status=$1
   # After a lost connection, the lock may be lost too.
   if grep -qa '^ERROR 20[0-9][0-9] ' error; then return 1; fi
+  # MariaDB also sorts the first rows of each table in tmpdir.
+  if grep -qaE '^ERROR (1030|1878) ' error; then return 0; fi
   awk -v status="$status" '
     /^#keys (drop|add|rows)$/ { step = $2; next }
     { shown[step] = shown[step] $0 "\n" }

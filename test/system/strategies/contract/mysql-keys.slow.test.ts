@@ -131,10 +131,12 @@ async function define(format: Format) {
 async function defineFullDisk(format: Format) {
   const { resources, start, given } = await prepare(format);
 
-  test('with a tmpdir that is too small for the sort, the dump is loaded again', async () => {
+  test.each(['5m', '256k'])('with a tmpdir of %s, the dump is loaded again', async (size) => {
     const small = await resources.directory();
-    const mount = ['-m', 'sh', '-c', 'mount -t tmpfs -o size=5m none "$0" && exec "$@"', small];
-    const server = await start([`--tmpdir=${small}`], {
+    const mount = ['-m', 'sh', '-c', `mount -t tmpfs -o size=${size} none "$0" && exec "$@"`, small];
+    // The statements that fill the tables would need the directory too.
+    const buffers = ['--binlog-cache-size=32M', '--sort-buffer-size=32M', '--tmp-table-size=64M'];
+    const server = await start([`--tmpdir=${small}`, ...buffers], {
       ...resources,
       start: (program, words) => resources.start('unshare', [...mount, program, ...words]),
     });
