@@ -24,6 +24,7 @@ import { repositorySection } from './repository.section.ts';
 import { HELM_RELEASES, KUSTOMIZE_APPS } from './repository-worlds.ts';
 import { scaleSection } from './scale.section.ts';
 import { BUNDLE, type Section } from './section.ts';
+import { simulateSection } from './simulate.section.ts';
 import { slotSection } from './slot.section.ts';
 import { snapshotsSection } from './snapshots.section.ts';
 import { startUpSection } from './start-up.section.ts';
@@ -92,6 +93,7 @@ const SECTIONS: readonly Section[] = [
     rounds,
     baseline,
   }),
+  simulateSection(Math.ceil(300 * size), rounds, baseline),
   jobsSection,
   waitsSection,
   startUpSection(baseline),

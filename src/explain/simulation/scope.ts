@@ -5,6 +5,7 @@ import { isFinished } from '#core/run/phase.ts';
 import { mayExceedMaxCreates } from './create-peak.ts';
 import { type LinkedSchedule, linksOf } from './links.ts';
 import type { SimState, SimulationScope } from './state.ts';
+import { findTwins } from './twins.ts';
 
 type Start = Pick<SimState, 'input' | 'cluster' | 'schedules' | 'tickAt'>;
 
@@ -52,24 +53,30 @@ function showsPruning(schedules: readonly LinkedSchedule[]): boolean {
   );
 }
 
-function schedulesToDecide(all: readonly LinkedSchedule[], start: Start): readonly LinkedSchedule[] {
-  const { wanted, settings } = start.input;
-  if (wanted === undefined || all.every(({ id }) => wanted.has(id))) return all;
-  const own = connectedTo(wanted, all);
-  const { maxDeletes } = settings;
-  const dependsOnAll =
+/** Whether the results of these schedules can depend on those that they have no link to. */
+function dependsOnAll(own: readonly LinkedSchedule[], all: readonly LinkedSchedule[], start: Start): boolean {
+  const { maxDeletes } = start.input.settings;
+  return (
     // Runs are numbered across all schedules, and the names of pods follow from those numbers.
     own.some(({ hasManagedJobs }) => hasManagedJobs) ||
     (maxDeletes !== undefined && (showsPruning(own) || mayDelayReplacement(own, all, maxDeletes))) ||
-    (own.length > 0 && mayExceedMaxCreates(all, start));
-  return dependsOnAll ? all : own;
+    (own.length > 0 && mayExceedMaxCreates(all, start))
+  );
+}
+
+function schedulesToDecide(all: readonly LinkedSchedule[], start: Start) {
+  const { wanted } = start.input;
+  const own = wanted === undefined ? all : connectedTo(wanted, all);
+  if (dependsOnAll(own, all, start)) return { decided: all, twins: new Map<string, string>() };
+  const twins = findTwins(own, start);
+  return { decided: own.filter(({ id }) => !twins.has(id)), twins };
 }
 
 /** @param entries the decisions of the first tick */
 export function scopeOf(entries: readonly Entry[], start: Start): SimulationScope {
   const { input, cluster } = start;
   const all = entries.map((entry) => linksOf(entry, input, cluster.referents));
-  const decided = schedulesToDecide(all, start);
+  const { decided, twins } = schedulesToDecide(all, start);
   const tracksPruning = input.settings.maxDeletes !== undefined && showsPruning(decided);
   const predecessors = new Set(decided.map(({ predecessorId }) => predecessorId));
   const isWatched = ({ id, entry, hasManagedJobs }: LinkedSchedule): boolean =>
@@ -78,5 +85,6 @@ export function scopeOf(entries: readonly Entry[], start: Start): SimulationScop
     ids: new Set(decided.map(({ id }) => id)),
     watched: new Set(decided.filter(isWatched).map(({ id }) => id)),
     tracksPruning,
+    twins,
   };
 }

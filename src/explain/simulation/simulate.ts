@@ -26,6 +26,7 @@ import { newSlotRecorder, type SlotOutcomeSummary } from './slot-recorder.ts';
 import type { SimState, SimulatedSchedule, SimulationInput } from './state.ts';
 import type { QueuedRuns } from './tally.ts';
 import { runTick } from './tick.ts';
+import { renameRuns } from './twins.ts';
 import { addToSetMap, newWakeQueue } from './wake-queue.ts';
 
 export interface ScheduleSimulation {
@@ -170,30 +171,48 @@ export function* simulateStepwise(given: SimulationInput): Generator<Instant, Si
   recordRemainingWaits(sim);
   const accounts = orders?.close(until) ?? [];
   const bySchedule = Map.groupBy(accounts, ({ schedule }) => schedule && keyId(schedule));
+  const outcomeOf = closeRecorders(sim);
   const schedules = [...sim.schedules]
     .filter(([id]) => given.wanted?.has(id) !== false)
-    .map(([id, line]) => concluded(line, bySchedule.get(id) ?? [], input));
+    .map(([id, line]) => concluded(line, outcomeOf(id, line), bySchedule.get(id) ?? [], input));
   const unlimited = schedules.some(mayHaveLostSlotsToPool)
     ? simulate({ ...given, ignoresPools: true }).schedules
     : [];
   return { from, until, decidedTicks, schedules: withLostSlots(schedules, unlimited), orders: accounts };
 }
 
+type Outcome = Pick<ScheduleSimulation, 'account'> & Pick<SimulatedSchedule, 'zone'>;
+
+/** Returns a function that gives what was recorded for a schedule, or for its twin. */
+function closeRecorders({
+  schedules,
+  scope,
+  input,
+}: SimState): (id: string, line: SimulatedSchedule) => Outcome {
+  const accounts = new Map<SimulatedSchedule, SlotOutcomeSummary>();
+  return (id, line) => {
+    const simulated = schedules.get(scope.twins.get(id) ?? id) ?? line;
+    const account = accounts.getOrInsertComputed(simulated, ({ recorder }) => recorder.close(input.until));
+    const [from, to] = [simulated.changes.key.name, line.changes.key.name];
+    return { zone: simulated.zone, account: simulated === line ? account : renameRuns(account, from, to) };
+  };
+}
+
 function concluded(
   line: SimulatedSchedule,
+  { zone, account }: Outcome,
   orders: readonly OrderSummary[],
   { end, until }: SimulationInput,
 ): ScheduleSimulation {
   const { type, key, verdict } = line.changes;
   const isIdle = line.duration === undefined || verdict.code === 'invalid' || verdict.code === 'deleting';
-  const account = line.recorder.close(until);
   const byParts = orders.length > 0 || undefined;
   const duration = byParts ? measuredDuration(orders, line.duration) : line.duration;
   const ends = account.started.map(({ at }) => instant(at + (duration?.seconds ?? 0)));
   return omitUndefined({
     type,
     key,
-    zone: line.zone,
+    zone,
     duration,
     byParts,
     account,

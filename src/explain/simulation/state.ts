@@ -37,8 +37,10 @@ export interface SimulationInput {
 }
 
 export interface SimulationScope {
-  /** The wanted schedules, and those that can affect them. */
+  /** The wanted schedules, and those that can affect them, without the twins. */
   readonly ids: ReadonlySet<string>;
+  /** The schedules that take the result of another one, with its `keyId`. */
+  readonly twins: ReadonlyMap<string, string>;
   /** The schedules whose status and history matter between their slots. */
   readonly watched: ReadonlySet<string>;
   /** The result depends on how the schedules share the budget of deletes. */

@@ -1,0 +1,109 @@
+/** Finds *twins*: schedules whose results differ only in the names of their runs. One simulation serves them all. */
+
+import { timingOf } from '#core/decide/entry-timing.ts';
+import type { Entry } from '#core/decide/settle.ts';
+import { createdAt } from '#core/decide/stuck-run.ts';
+import { REPORTING_ANNOTATIONS } from '#core/kind/edited-at.ts';
+import { settingsFor } from '#core/kind/settings-for.ts';
+import { typeId } from '#core/model/observed.ts';
+import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { isFinished } from '#core/run/phase.ts';
+import { later } from '#core/time/instant.ts';
+import { MINUTE } from '#core/time/units.ts';
+import type { LinkedSchedule } from './links.ts';
+import type { SlotOutcomeSummary } from './slot-recorder.ts';
+import type { SimState } from './state.ts';
+import type { MissedSlots } from './tally.ts';
+
+type Start = Pick<SimState, 'input' | 'cluster' | 'schedules'>;
+
+function unlinked(all: readonly LinkedSchedule[]): readonly LinkedSchedule[] {
+  const predecessors = new Set(all.map(({ predecessorId }) => predecessorId));
+  const users = Map.groupBy(
+    all.flatMap(({ shared }) => [...new Set(shared)]),
+    (thing) => thing,
+  );
+  return all.filter(
+    ({ id, shared, mayWaitForOthers }) =>
+      !mayWaitForOthers && !predecessors.has(id) && shared.every((thing) => users.get(thing)?.length === 1),
+  );
+}
+
+/** The latest time in the names of the existing runs, whoever owns them, by namespace and the name before that time. */
+function latestNamedTimes(runs: readonly KubeObject[]): ReadonlyMap<string, number> {
+  const times = new Map<string, number>();
+  for (const { metadata } of runs) {
+    const [, name, minutes] = /^(.*)-(\d+)$/.exec(metadata.name) ?? [];
+    const id = `${metadata.namespace}/${name}`;
+    if (name !== undefined) times.set(id, Math.max(times.get(id) ?? 0, Number(minutes) * MINUTE));
+  }
+  return times;
+}
+
+/** Whether no existing run can hold a slot, or have the name of a slot's run. */
+function hasOnlyPastRuns({ schedule, runs }: Entry, named: ReadonlyMap<string, number>): boolean {
+  const { anchor, object } = schedule;
+  return (
+    (named.get(`${object.metadata.namespace}/${object.metadata.name}`) ?? 0) <= anchor &&
+    runs.every((run) => isFinished(run) && !run.terminating && (run.slot ?? anchor) <= anchor)
+  );
+}
+
+/** Everything that decides the outcome of the schedule's slots. Undefined if that also depends on other objects. */
+function shapeOf({ id, entry }: LinkedSchedule, { input, schedules }: Start): string | undefined {
+  const { kind, schedule, decision } = entry;
+  const { object, anchor } = schedule;
+  const timing = timingOf(decision);
+  if (timing === undefined || timing.spread !== undefined || schedule.lanes().length > 0) return undefined;
+  // Two slots in one minute have the same name.
+  if (kind.backups !== undefined || (timing.kind === 'every' && timing.period < MINUTE)) return undefined;
+  const annotations = Object.entries(object.metadata.annotations ?? {}).filter(
+    ([key]) => key.startsWith(ANNOTATION_PREFIX) && !REPORTING_ANNOTATIONS.includes(key),
+  );
+  const { runs } = schedule.planRuns(input.from, timing);
+  return JSON.stringify([
+    // `resolved` has the values that `H` takes for this name.
+    [kind.id, timing.resolved, timing.zone.name, timing.dst, schedule.timing.calendar?.specExpression],
+    [
+      schedule.suspended,
+      schedule.concurrency,
+      schedule.deadlineSeconds,
+      schedule.history,
+      schedule.ttlSeconds,
+    ],
+    [anchor, schedule.anchorFrom, later(anchor, createdAt(object)), decision.state, annotations],
+    runs.map(({ build }) => kind.phaseOf(kind.lifecycle.begun(build(), input.from))),
+    [schedules.get(id)?.duration?.seconds, settingsFor(input.settings, object).graceSeconds],
+  ]);
+}
+
+/**
+ * Maps each schedule that need not be simulated to the twin that is, by `keyId`.
+ * @param all schedules that the budgets never hold back
+ */
+export function findTwins(all: readonly LinkedSchedule[], start: Start): ReadonlyMap<string, string> {
+  const named = new Map<string, ReadonlyMap<string, number>>();
+  const firstOfShape = new Map<string, string>();
+  const twins = new Map<string, string>();
+  for (const one of unlinked(all)) {
+    const times = named.getOrInsertComputed(typeId(one.entry.kind.run), (type) =>
+      latestNamedTimes(start.cluster.runs(type)),
+    );
+    const shape = hasOnlyPastRuns(one.entry, times) ? shapeOf(one, start) : undefined;
+    const first = shape === undefined ? one.id : firstOfShape.getOrInsert(shape, one.id);
+    if (first !== one.id) twins.set(one.id, first);
+  }
+  return twins;
+}
+
+/** Gives the outcomes of the schedule `from` to its twin `to`. A run's name begins with that of its schedule. */
+export function renameRuns(account: SlotOutcomeSummary, from: string, to: string): SlotOutcomeSummary {
+  const renamed = (slots: MissedSlots): MissedSlots =>
+    slots.runs ? { ...slots, runs: slots.runs.map((run) => to + run.slice(from.length)) } : slots;
+  return {
+    ...account,
+    missed: account.missed.map(renamed),
+    pending: account.pending && renamed(account.pending),
+  };
+}
