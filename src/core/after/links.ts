@@ -54,6 +54,7 @@ export function nearestPredecessorName(
   lists: MemberLists,
 ): string | undefined {
   const kind = lists.kinds.find(({ resource }) => resource.kind === named.kind);
+  /* v8 ignore if -- a predecessor counts as missing only if its kind is turned on */
   if (kind === undefined) return undefined;
   const { namespace = '', name: own } = follower.metadata;
   const others = referentsOf(allLists(lists)).inNamespace(kind.resource, namespace);

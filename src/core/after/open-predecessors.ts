@@ -43,9 +43,8 @@ export function openPredecessors(input: PredecessorInput): PredecessorLookup {
 
   function predecessorOf(follower: KubeObject): Predecessor | undefined {
     const named = predecessorNamedBy(follower);
-    if (named === undefined) return undefined;
-    const found = findPredecessor(follower, input);
-    if (found === undefined) return undefined;
+    const found = named && findPredecessor(follower, input);
+    if (named === undefined || found === undefined) return undefined;
     return byFollower.getOrInsertComputed(follower, () =>
       openPredecessor({ follower, named, found }, shared),
     );
