@@ -44,6 +44,26 @@ describe.each([
     expect(await world.tick('03 18:00')).toEqual(['03 09:00']);
   });
 
+  test.each(['CronJob', 'Plan'])(
+    'the moved slot of a %s runs once if the tick can record nothing',
+    async (kind) => {
+      const world = await movedAtNoon(kind, '15:00', '09:00');
+      world.server.configure({ isForbidden: ({ verb }) => verb === 'patch' });
+      expect(await world.tick('03 12:01')).toEqual(['03 09:00']);
+      world.server.configure({ isForbidden: () => false });
+      expect(await world.tick('03 16:00')).toEqual([]);
+      expect(world.live().status.lastScheduleTime).toBe(march('03 09:00'));
+      expect(await world.tick('04 09:00')).toEqual(['04 09:00']);
+    },
+  );
+
+  test('a slot that waits for the next day raises no alert', async () => {
+    const world = await movedAtNoon('CronJob', '03:00', '06:45');
+    world.finish('03 11:10');
+    await world.tick('03 12:01');
+    expect(await world.run('03 23:00', 'status', '-A', '--fail-on', 'unhealthy')).toMatchObject({ code: 0 });
+  });
+
   test('a manual run does not count as the last run', async () => {
     const world = await movedAtNoon('CronJob', '15:00', '09:00');
     expect(await world.run('03 12:00', 'run', 'cronjob/report', '-n', 'shop')).toMatchObject({ code: 0 });

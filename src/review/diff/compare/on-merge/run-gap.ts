@@ -93,13 +93,13 @@ function lostMonthFix({ entry, old, fresh, last, oldNext, due, now }: Edit): str
   const hasRun = monthOf(old, last) === month || monthOf(fresh, due) === month;
   if (hasRun || (monthOf(fresh, firstAfter(slots, now)) ?? month) <= month) return undefined;
   const { name, namespace = 'default' } = entry.schedule.object.metadata;
-  const target = shell`cronjob/${name} -n ${namespace}`;
+  const target = `cronjob/${name}`;
   const past = latestAtOrBefore(slots, now);
   if (past === undefined || monthOf(fresh, past) !== month)
-    return `after the merge, run minutehand run ${target}`;
+    return shell`after the merge, run minutehand run ${target} -n ${namespace}`;
   if (exclusionAt(fresh, past) !== undefined) return undefined;
   const slot = formatInstant(past);
-  return `after the merge, run minutehand backfill ${target} --from ${slot} --to ${slot}`;
+  return shell`after the merge, run minutehand backfill ${target} -n ${namespace} --from ${slot} --to ${slot}`;
 }
 
 /** A freeze has a time of day. A plain date would be a holiday, which only moves a business day. */
