@@ -1,15 +1,12 @@
 /** Finds *twins*: schedules whose results differ only in the names of their runs. One simulation serves them all. */
 
-import { timingOf } from '#core/decide/entry-timing.ts';
+import { dueWindowOfEntry, timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
-import { createdAt } from '#core/decide/stuck-run.ts';
-import { REPORTING_ANNOTATIONS } from '#core/kind/edited-at.ts';
 import { settingsFor } from '#core/kind/settings-for.ts';
 import { typeId } from '#core/model/observed.ts';
-import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isFinished } from '#core/run/phase.ts';
-import { later } from '#core/time/instant.ts';
+import { linesOf } from '#core/slot/timing.ts';
 import { MINUTE } from '#core/time/units.ts';
 import type { LinkedSchedule } from './links.ts';
 import type { SlotOutcomeSummary } from './slot-recorder.ts';
@@ -58,13 +55,11 @@ function shapeOf({ id, entry }: LinkedSchedule, { input, schedules }: Start): st
   if (timing === undefined || timing.spread !== undefined || schedule.lanes().length > 0) return undefined;
   // Two slots in one minute have the same name.
   if (kind.backups !== undefined || (timing.kind === 'every' && timing.period < MINUTE)) return undefined;
-  const annotations = Object.entries(object.metadata.annotations ?? {}).filter(
-    ([key]) => key.startsWith(ANNOTATION_PREFIX) && !REPORTING_ANNOTATIONS.includes(key),
-  );
   const { runs } = schedule.planRuns(input.from, timing);
+  const dstRules = linesOf(timing).map(({ safe }) => safe);
   return JSON.stringify([
-    // `resolved` has the values that `H` takes for this name.
-    [kind.id, timing.resolved, timing.zone.name, timing.dst, schedule.timing.calendar?.specExpression],
+    // `resolved` has the values that `H` takes for this name. Messages quote the exclusions as they are written.
+    [kind.id, timing.resolved, timing.zone.name, dstRules, schedule.timing.calendar?.except],
     [
       schedule.suspended,
       schedule.concurrency,
@@ -72,7 +67,8 @@ function shapeOf({ id, entry }: LinkedSchedule, { input, schedules }: Start): st
       schedule.history,
       schedule.ttlSeconds,
     ],
-    [anchor, schedule.anchorFrom, later(anchor, createdAt(object)), decision.state, annotations],
+    // A simulation has no edits, so the next-slot record matters only for the first due slot.
+    [anchor, schedule.pin, dueWindowOfEntry(entry, timing).first, decision.state],
     runs.map(({ build }) => kind.phaseOf(kind.lifecycle.begun(build(), input.from))),
     [schedules.get(id)?.duration?.seconds, settingsFor(input.settings, object).graceSeconds],
   ]);
