@@ -21,7 +21,8 @@ const TRAITS = {
   schedule: ['*/10 * * * *', '30 2 * * *', '@every 7m', '@every 40s'],
   timeZone: ['UTC', 'Europe/Berlin'],
   concurrencyPolicy: ['Forbid', 'Allow', 'Replace'],
-  startingDeadlineSeconds: [undefined, 60, 400],
+  startingDeadlineSeconds: [undefined, 10, 400],
+  history: [undefined, 0],
   isHandedOver: [true, false],
   isPaused: [undefined, undefined, 'true'],
   cron: [undefined, 'H/15 * * * *', '*/20 * * * *'],
@@ -61,23 +62,23 @@ function runsOf(schedule, run) {
 }
 
 function objectsOf(given, index: number) {
-  const {
-    schedule,
-    timeZone,
-    concurrencyPolicy,
-    startingDeadlineSeconds,
-    isHandedOver,
-    cron,
-    except,
-    dst,
-    after,
-  } = given;
+  const { schedule, timeZone, concurrencyPolicy, startingDeadlineSeconds, isHandedOver, cron, dst, after } =
+    given;
+  // The reason of a hold that lasts into an exclusion changes only when another run wakes the schedule.
+  const except = after || given.group ? undefined : given.except;
   const jobSpec = omitUndefined({
     ...TEMPLATE.spec,
     ttlSecondsAfterFinished: given.ttl,
     suspend: given.isJobSuspended,
   });
-  const spec = { schedule, timeZone, concurrencyPolicy, startingDeadlineSeconds, suspend: isHandedOver };
+  const spec = {
+    schedule,
+    timeZone,
+    concurrencyPolicy,
+    startingDeadlineSeconds,
+    suspend: isHandedOver,
+    successfulJobsHistoryLimit: given.history,
+  };
   const name = 's'.repeat(index + 1);
   const base = cronJob(
     name,
@@ -105,7 +106,7 @@ function inputOf(schedules, seconds: number, limits = {}): SimulationInput {
     settings: { ...SETTINGS, ...omitUndefined(limits) },
     from: FROM,
     until: instant(FROM + 2 * 3600),
-    tickOffsetSeconds: 0,
+    tickOffsetSeconds: 31,
     durations: { given: new Map(), assumedSeconds: seconds },
     end: 'succeeded',
   };
@@ -133,19 +134,31 @@ test.each(Object.keys(TRAITS))(
   },
 );
 
+test.each([
+  [500, true],
+  [700, false],
+])('with runs of %i seconds every ten minutes, all policies give one result: %s', (seconds, isShared) => {
+  const schedules = TRAITS.concurrencyPolicy.map((concurrencyPolicy) => ({
+    ...PLAIN,
+    concurrencyPolicy,
+    created: 0,
+  }));
+  expect(expectSameAlone(inputOf(schedules, seconds, { graceSeconds: 90 }))).toBe(isShared);
+});
+
 test('a budget that holds runs back is shared by equal schedules', () => {
   expect(expectSameAlone(inputOf([PLAIN, PLAIN, PLAIN], 20, { maxCreates: 2 }))).toBe(false);
 });
 
 test('each of some nearly equal schedules has the same result among all as alone', async () => {
   const limit = fc.constantFrom(undefined, undefined, undefined, 1, 500);
-  const limits = fc.record({ maxCreates: limit, maxDeletes: limit });
+  const limits = fc.record({ maxCreates: limit, maxDeletes: limit, graceSeconds: fc.constantFrom(0, 90) });
   const differences = fc.array(difference, { minLength: 3, maxLength: 5 });
   const outcomes = new Set<boolean>();
   const property = fc.property(
     usual,
     differences,
-    fc.constantFrom(20, 700, 1860),
+    fc.constantFrom(20, 400, 560, 700, 1860),
     limits,
     (one, all, seconds, given) => {
       outcomes.add(
