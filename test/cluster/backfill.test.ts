@@ -75,11 +75,8 @@ describeOnServer(
       const jobs = await listAll(server, JOB, outage);
       expect(jobs).toHaveLength(3);
       for (const job of jobs) await succeed(server, job);
-      await until(
-        'the Job of the recorded slot is deleted',
-        async () => (await jobNames()).length < 3 || undefined,
-      );
-      expect(await jobNames()).toEqual(jobs.slice(1).map((job) => job.metadata.name));
+      expect(jobs.map(({ spec }) => spec.ttlSecondsAfterFinished)).toEqual([undefined, undefined, undefined]);
+      expect(await jobNames()).toHaveLength(3);
 
       await minutehand('reconcile');
       await until('all Jobs are deleted', async () => (await jobNames()).length === 0 || undefined);

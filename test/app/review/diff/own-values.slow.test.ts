@@ -22,7 +22,7 @@ const CHANGES = [
   ['backupPlan: manage', 'backupPlan: off', 3, 'stops: Plan shop/db'],
   ['workloadNamespaces:', 'workloadNamespace:', 3, 'not allowed'],
   ['daily=30', 'dayly=30', 3, 'stops every tick'],
-  ['Asia/Tokyo', 'UTC', 3, 'extra-run: CronJob shop/invoice'],
+  ['Asia/Tokyo', 'UTC', 0, 'between the last run and the next'],
   ['suspend: false', 'suspend: true', 3, 'CronJob minutehand/minutehand'],
   ['daily=30', 'daily=60', 0, '- retention: daily=30 + retention: daily=60'],
   [/\bmain\b/, 'next', 0, 'Not evaluated: 1 change'],
