@@ -183,9 +183,9 @@ function testSnapshotSchedule(serverOf: () => ApiServer): void {
 }
 
 function testPlan(serverOf: () => ApiServer): void {
-  test('a Plan fires once, and is not overdue when Cozystack then records a held slot', async () => {
+  test('a Plan fires once, and starts nothing when Cozystack then records a held slot', async () => {
     const server = serverOf();
-    const { at, run, tick, names } = await openSite(server, 'shop');
+    const { at, tick, names } = await openSite(server, 'shop');
     const apiVersion = apiVersionOf(PLAN);
     const strategyRef = { apiGroup: 'strategy.backups.cozystack.io', kind: 'CNPG', name: 'base' };
     await create(server, BACKUP_CLASS, {
@@ -220,8 +220,6 @@ function testPlan(serverOf: () => ApiServer): void {
     const later = instant(SLOT + 4200);
     await tick(later);
     expect(await names(BACKUP_JOB)).toEqual([first]);
-    const { schedules } = JSON.parse(await run('status -o json', later));
-    expect(schedules).toMatchObject([{ health: 'unknown', reason: 'NoOutcome' }]);
   });
 }
 

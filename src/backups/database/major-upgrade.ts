@@ -1,6 +1,5 @@
 /** Finds a PostgreSQL server that gets another major version, and so cannot start on its own files. */
 
-import { posix } from 'node:path';
 import type { KubeObject } from '#core/object/object.ts';
 import { itemsAt, memberAt, scalarTextsAt, textAt } from '#core/object/value-at.ts';
 import { innermostMount, mountPathOf } from './data-volume.ts';
@@ -22,6 +21,14 @@ const HOME = '/var/lib/postgresql';
 const OLD_DEFAULT = `${HOME}/data`;
 const versionedDirectory = (version: string): string => `${HOME}/${version}/docker`;
 
+/** Joins paths without empty segments, so that a trailing slash makes no difference. */
+function joined(...paths: readonly string[]): string {
+  return paths
+    .flatMap((path) => path.split('/'))
+    .filter((segment) => segment !== '' && segment !== '.')
+    .join('/');
+}
+
 /** The same image also runs clients, such as a sidecar with pg_dump. */
 function runsServer({ container }: PodContainer): boolean {
   const words = [...scalarTextsAt(container, 'command'), ...scalarTextsAt(container, 'args')];
@@ -39,7 +46,7 @@ function dataDirectory(server: PodContainer, version: string, configured: Config
     return (source.kind === 'ConfigMap' && configured(source.name, source.key)) || [];
   });
   const usual = majorOf(version) >= 18 ? versionedDirectory(version) : OLD_DEFAULT;
-  return posix.join(option ?? variable ?? usual, '.');
+  return `/${joined(option ?? variable ?? usual)}`;
 }
 
 /** The servers of a pod that run a stock image with a known version. */
@@ -63,7 +70,7 @@ export function storedAt({ container, pod }: PodContainer, directory: string): s
   const claim = textAt(volume, 'persistentVolumeClaim', 'claimName');
   if (!mount || claim === undefined) return undefined;
   const subPath = textAt(mount, 'subPath') ?? textAt(mount, 'subPathExpr') ?? '';
-  return posix.join(claim, subPath, directory.slice(mountPathOf(mount).length), '.');
+  return joined(claim, subPath, directory.slice(mountPathOf(mount).length));
 }
 
 /** Such as an init container with the image pgautoupgrade, or a script that runs pg_upgrade. */

@@ -2,7 +2,6 @@
 
 import { foundIn } from '#app/session/load/releases.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY } from '#backups/api/resources.ts';
-import { DRIVER_ID } from '#backups/driver/resources.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { typeId } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
@@ -19,7 +18,7 @@ interface Sides extends Pick<TargetSides, 'target' | 'merge'> {
 type Cause = Pick<Diagnostic, 'object' | 'place' | 'what'>;
 
 function runsBackups({ request }: ConfiguredSide): boolean {
-  return request.read.settings.writers[DRIVER_ID] === 'manage';
+  return request.read.settings.writers['job-driver'] === 'manage';
 }
 
 function stoppedDriver({ inputs: [base, head] }: Sides): Cause | undefined {
