@@ -26,6 +26,7 @@ export async function fillMariadb(server: Server, rows: number): Promise<void> {
 
 export async function withMariadb<Result>(
   use: (server: Server, root: string, pid: number) => Promise<Result>,
+  options: string[] = [],
 ): Promise<Result> {
   const root = await writableDirectory(join(tmpdir(), 'minutehand-mariadb-'));
   let stop = async (): Promise<void> => {};
@@ -40,7 +41,7 @@ export async function withMariadb<Result>(
     return { stop };
   }
   try {
-    const server = await startServer('mariadb', PATH, { directory: async () => root, start });
+    const server = await startServer('mariadb', PATH, { directory: async () => root, start }, options);
     return await use(server, root, pid);
   } finally {
     await stop();

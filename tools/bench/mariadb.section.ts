@@ -12,6 +12,14 @@ const DUMP = 'mariadb-dump "$@" --single-transaction --databases shop | gzip >"$
 const LOAD = 'gunzip <"$0" | mariadb "$@"';
 /** With their keys, the four tables then have about 1.5 GB. */
 const LARGE_ROWS = 1_200_000;
+const DEFAULT_POOL_MEBIBYTES = 128;
+/** Turns the waits for the disk back on, which the servers of the tests skip. */
+const DEFAULT_WRITES = [
+  '--skip-debug-no-sync',
+  '--innodb-flush-method=O_DIRECT',
+  '--innodb-doublewrite',
+  '--innodb-flush-log-at-trx-commit=1',
+];
 
 function runPlain(server: Server, root: string, command: string): Promise<unknown> {
   return server.run(['bash', '-o', 'pipefail', '-c', command, `${root}/dump`, ...loginOf(server, 'root')]);
@@ -40,9 +48,14 @@ async function measure(
   return [...backups, ...restores];
 }
 
+interface World {
+  readonly rows: number;
+  readonly options?: string[];
+}
+
 function sectionOn(
   name: string,
-  rows: number,
+  { rows, options }: World,
   take: (
     server: Server,
     root: string,
@@ -60,20 +73,26 @@ function sectionOn(
       return withMariadb(async (server, root, pid) => {
         await fillMariadb(server, Math.ceil(rows));
         return take(server, root, pid, say);
-      });
+      }, options);
     },
   };
 }
 
 /** Leaves out the storage. Targets: 0.75 times the plain tools for a backup, and 1.1 times for a restore. */
 export const mariadbSection = (size: number, rounds: number, baseline: string | undefined): Section =>
-  sectionOn('mariadb', ROWS * size, (server, root, _, say) =>
+  sectionOn('mariadb', { rows: ROWS * size }, (server, root, _, say) =>
     measure(server, root, buildsWith(baseline), rounds, say),
   );
 
-/** One restore each, under the default buffer pool. Target: half of the plain tools' elapsed time. */
+/** The buffer pool shrinks with the data. */
+function largeWorld(size: number): World {
+  const pool = `--innodb-buffer-pool-size=${Math.ceil(DEFAULT_POOL_MEBIBYTES * size)}M`;
+  return { rows: LARGE_ROWS * size, options: [...DEFAULT_WRITES, pool] };
+}
+
+/** One restore each, on a server with default settings. Target: half of the plain tools' elapsed time. */
 export const largeMariadbSection = (size: number, baseline: string | undefined): Section =>
-  sectionOn('mariadb-large', LARGE_ROWS * size, async (server, root, pid, say) => {
+  sectionOn('mariadb-large', largeWorld(size), async (server, root, pid, say) => {
     const application = mariadbApplication(server, root);
     const strategies = await Promise.all(buildsWith(baseline).map((build) => podsOf(application, build)));
     await runPlain(server, root, DUMP);
