@@ -181,6 +181,8 @@ async function comment({ comparison, tripped }: DiffResult, flags: Flags): Promi
 
 function renderersOf(result: DiffResult, flags: Flags, io: Io): Renderers<Flags['output']> {
   const { comparison, tripped, base, head, document } = result;
+  // The files of a repository's HEAD are named as in the working tree.
+  const isCheckedOut = head.source.kind === 'repository' && revisionOf(head.source) === 'HEAD';
   return {
     ...documentRenderers({ document, text: () => diffText(comparison, tripped, DEFAULT_TEXT) }),
     ...findingRenderers({
@@ -192,7 +194,7 @@ function renderersOf(result: DiffResult, flags: Flags, io: Io): Renderers<Flags[
         root: io.cwd,
         ...workspacePrefix(io),
         isBuilt: head.source.kind === 'kustomization',
-        head: revisionOf(head.source),
+        head: isCheckedOut ? undefined : revisionOf(head.source),
         base: revisionOf(base.source),
       }),
       reports: flags.report ?? [],
