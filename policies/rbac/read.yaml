@@ -28,7 +28,10 @@ rules:
     verbs: [list]
   # The objects that the next run needs, and the rules that may reject its pod. ConfigMaps are in config-maps.yaml.
   - apiGroups: [""]
-    resources: [namespaces, serviceaccounts]
+    resources: [namespaces]
+    verbs: [get, list]
+  - apiGroups: [""]
+    resources: [serviceaccounts]
     verbs: [get]
   - apiGroups: [""]
     resources: [limitranges, resourcequotas]

@@ -431,6 +431,7 @@ rules:
       - namespaces
     verbs:
       - get
+      - list
     scope: Namespaced
     when:
       - health=true

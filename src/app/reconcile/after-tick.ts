@@ -161,13 +161,21 @@ async function readAndStoreHealth(
 async function sendNotifications(
   request: AfterRequest,
   { outcome, lag }: TickResult,
-  { notifyingMs: leftMs }: Budget,
+  { notifyingMs: leftMs, readingMs }: Budget,
   health: () => Promise<HealthStep>,
 ): Promise<NotifyResult | undefined> {
   const { lease, notifies } = request;
   if (lease === undefined || !notifies) return undefined;
   const { notify } = await import('#app/health/notify/notify.ts');
-  const readHealth = async (): Promise<TickHealth> => (await health()).reading;
+  async function readHealth(): Promise<TickHealth> {
+    const { reading } = await health();
+    const { inspect, health: rows } = reading;
+    // The stored causes are good enough if the time for reading is over.
+    return {
+      ...reading,
+      ...(inspect && { inspect: (ids) => within(readingMs(), () => inspect(ids), rows) }),
+    };
+  }
   const late = { diagnostics: [outOfTime('notifications were not finished', 'error')], sinks: [] };
   return within(leftMs(), () => notify({ ...request, lease, outcome, lag, readHealth, leftMs }), late);
 }

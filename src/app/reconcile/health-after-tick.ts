@@ -40,6 +40,8 @@ export interface TickHealth {
   readonly updates: HistoryUpdates;
   /** The changes of the conditions that show the health on the schedules themselves. */
   readonly conditions?: readonly ConditionUpdate[];
+  /** Returns `health` after reading the pods and events of these schedules, whose causes came from the history. */
+  readonly inspect?: (ids: ReadonlySet<string>) => Promise<readonly ScheduleHealth[]>;
 }
 
 /**
@@ -174,21 +176,33 @@ export async function healthAfterTick(request: HealthRequest): Promise<TickHealt
     // The logs get only half of the time, so that a node that does not answer leaves some for the rest of the reading.
     leftMs: () => readingMs() / 2,
   };
-  const reading = await readHealth(session, reread, changeSet, {
+  const options = {
     startsHistory: startsHistory(session),
     applied: appliedVerdicts(applied),
     startErrors: writeErrors(applied.outcome, isFailedStart),
     logs: session.config.telemetry?.podLogs ? logOptions : undefined,
     ...checks.optionsFor([...reread.reconciliation.entries.values()]),
-  });
+  };
+  const reading = await readHealth(session, reread, changeSet, { ...options, trustsHistory: true });
 
   const warnings = [...unreadLists(changeSet.diagnostics), ...postponedNote(reading.rows)];
   const metadata = listedMetadata(schedules);
-  const rows = reading.rows.map((row) => ({ ...row, metadata: metadata.get(keyId(row.key)) }));
+  const withMetadata = (row: ScheduleHealth): ScheduleHealth => ({
+    ...row,
+    metadata: metadata.get(keyId(row.key)),
+  });
+  const health = [...reading.rows.map(withMetadata), ...stillHealthy];
+  async function inspect(ids: ReadonlySet<string>): Promise<readonly ScheduleHealth[]> {
+    const schedules = changeSet.schedules.filter(({ key }) => ids.has(keyId(key)));
+    const { rows } = await readHealth(session, reread, { ...changeSet, schedules }, options);
+    const inspected = new Map(rows.map((row) => [keyId(row.key), withMetadata(row)]));
+    return health.map((row) => inspected.get(keyId(row.key)) ?? row);
+  }
   // A manifest that cannot be parsed hides its schedules, which must not count as deleted.
   const deleted = applied.failedReads ? [] : deletedHistories(session, reread, metadata);
   return {
-    health: [...rows, ...stillHealthy],
+    health,
+    inspect,
     complete: reading.hasAllRuns && warnings.length === 0 && !applied.failedReads,
     warnings: [...warnings, ...reading.diagnostics],
     conditions: conditionUpdates(session, reread, reading.rows),

@@ -20,7 +20,7 @@ import {
 import type { Diagnosis, Evidence } from './health.ts';
 import type { RunSeries } from './run-series.ts';
 
-export type CauseAndLogs = Pick<Diagnosis, 'cause' | 'logs' | 'logTail'>;
+export type CauseAndLogs = Pick<Diagnosis, 'cause' | 'logs' | 'logTail' | 'isFromHistory'>;
 export type InspectedCause = PodCause & Pick<Diagnosis, 'logTail'>;
 
 /** Event reasons that are never a cause. Healthy CronJobs can have the first three, and Minutehand emits RunStuck. */

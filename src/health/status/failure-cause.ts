@@ -3,10 +3,24 @@
 import type { Run } from '#core/run/phase.ts';
 import { joinCauses, withLead } from '#kubernetes/pods/cause.ts';
 import { namesDeadline, namesOnlyLimits } from '#kubernetes/pods/limit-causes.ts';
+import { parseCause } from '#kubernetes/pods/parse-cause.ts';
 import { type CauseAndLogs, explainRun, inspectRun } from './causes.ts';
-import { withGonePod, withUnreadPods } from './gone-pod.ts';
-import type { HealthContext } from './health.ts';
+import { hasNote, withGonePod, withUnreadPods } from './gone-pod.ts';
+import type { Evidence, HealthContext } from './health.ts';
 import type { RunSeries } from './run-series.ts';
+
+/** The cause that an earlier tick has stored, if it is whole and a second look at the pods could add nothing. */
+export function recordedFailure(
+  { recorded, recordedLog }: Run,
+  evidence: Evidence,
+): CauseAndLogs | undefined {
+  if (!evidence.trustsHistory || recorded?.isGone !== false || recorded.cause?.includes('…'))
+    return undefined;
+  const cause = parseCause(recorded.cause);
+  const lacksLog = evidence.logTail !== undefined && recordedLog === undefined;
+  const mayLearnMore = !hasNote(cause) && (lacksLog || namesOnlyLimits(cause));
+  return mayLearnMore ? undefined : { cause, logTail: recordedLog, isFromHistory: true };
+}
 
 export function explainFailure(
   series: RunSeries,
@@ -15,6 +29,8 @@ export function explainFailure(
   context: HealthContext,
 ): CauseAndLogs {
   const { evidence } = context;
+  const recorded = active.length === 0 ? recordedFailure(failed, evidence) : undefined;
+  if (recorded !== undefined) return recorded;
   const found = explainRun(series, failed, evidence);
   const noted = withGonePod(found, series, failed, context);
   const own = withUnreadPods(noted, series, failed, context);

@@ -2,6 +2,7 @@
 
 import { createdAt, startOfRun } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
+import { lazy } from '#core/object/lazy.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { SlotRecord } from '#health/history/records.ts';
 import { failedJobsIn, slotInJobName } from '#health/past/failed-jobs.ts';
@@ -82,14 +83,14 @@ function fatesOf(
 ): readonly Fate[] {
   if (slots.length === 0) return [];
   const records = context.recordsOf(series.name);
-  const withEvent = minutesWithFailureEvent(series, context);
+  const withEvent = lazy(() => minutesWithFailureEvent(series, context));
   // Before an edit, the schedule may have been suspended, or have had other slots.
   const edited = editedAt(series.object, context.now, series.timingFields) ?? 0;
   const mayLackRun = needsProof || mayHoldSlots(series, outcomes);
   return slots.map((slot): Fate => {
     const recorded = recordedOutcome(series, records, slot);
     if (recorded === 'skipped' || recorded === 'missed') return 'idle';
-    if (recorded === 'failed' || withEvent.has(Math.floor(slot / 60))) return 'failed';
+    if (recorded === 'failed' || withEvent().has(Math.floor(slot / 60))) return 'failed';
     if (series.absence !== 'failure') return 'unknown';
     const hasStarted = slot === series.handled || (slot > edited && !mayLackRun);
     return hasStarted ? 'failed' : 'unknown';

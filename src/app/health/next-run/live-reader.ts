@@ -65,6 +65,7 @@ function withoutValues(object: KubeObject): KubeObject {
 
 /** The list that answers the lookup, if its type is read that way. */
 function listFor(reference: LiveReference): LabelledReference | undefined {
+  if (reference.kind === NAMESPACE.kind) return { type: NAMESPACE, namespace: reference.name, labels: {} };
   const type = LISTED.find((one) => typeId(one) === typeId(reference));
   return type && { type, namespace: reference.namespace, labels: {} };
 }
@@ -76,13 +77,13 @@ interface PendingRead {
 
 async function readObject(
   store: Store,
-  { list }: SharedLists,
+  { list, shared }: SharedLists,
   reference: LiveReference,
 ): Promise<LiveObject> {
   const { group, kind, name } = reference;
   const isWanted = (type: ResourceType): boolean => typeId(type) === typeId(reference);
   const listed = listFor(reference);
-  const all = listed && (await list(listed));
+  const all = listed && (await (listed.type === NAMESPACE ? shared : list)(listed));
   if (all?.state === 'read') {
     const object = all.objects.find(({ metadata }) => metadata.name === name);
     return object ? { state: 'found', object } : { state: 'missing' };

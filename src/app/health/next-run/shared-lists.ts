@@ -19,6 +19,8 @@ type ByNamespace = (namespace: string) => ReferentList | undefined;
 export interface SharedLists {
   /** Announces the lists that are about to be read. */
   readonly expect: (references: readonly LabelledReference[]) => void;
+  /** Undefined unless a list of all namespaces has the answer. */
+  readonly shared: (reference: LabelledReference) => Promise<ReferentList | undefined>;
   /** Reads each list once. A namespace gets its own request if the shared list is forbidden, fails or is too long. */
   readonly list: (reference: LabelledReference) => Promise<ReferentList>;
 }
@@ -29,7 +31,8 @@ function isWholeNamespace({ namespace, labels }: LabelledReference): boolean {
 
 async function listAll(store: Store, type: ResourceType, atMost: number): Promise<ByNamespace> {
   const listing = await store.list(type, { optional: true, atMost, isSpeculative: true });
-  const groups = Map.groupBy(objectsIn(listing), ({ metadata }) => metadata.namespace);
+  // A Namespace counts as being in itself.
+  const groups = Map.groupBy(objectsIn(listing), ({ metadata }) => metadata.namespace ?? metadata.name);
   return (namespace) => {
     if (listing.state !== 'read' || incompleteReason(listing, namespace) !== undefined) return undefined;
     return { state: 'read', objects: groups.get(namespace) ?? [] };
@@ -59,6 +62,7 @@ export function sharedLists(store: Store): SharedLists {
       for (const { type, namespace } of references.filter(isWholeNamespace))
         demand.getOrInsertComputed(typeId(type), () => new Set<string>()).add(namespace);
     },
+    shared: readShared,
     list: (reference) => lists.getOrInsertComputed(searchId(reference), () => read(reference)),
   };
 }

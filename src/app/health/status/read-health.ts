@@ -238,6 +238,7 @@ export async function readHealth(
   tick: Tick,
   changeSet: ChangeSet,
   options: Pick<HealthInput, 'startsHistory' | 'applied' | 'startErrors'> &
+    Pick<Evidence, 'trustsHistory'> &
     NextRunOptions & { readonly logs?: LogOptions | undefined } = {},
 ): Promise<HealthReadResult> {
   const { origin, history } = session;
@@ -274,14 +275,15 @@ export async function readHealth(
   };
   const evidence = evidenceReader(session, origin === 'manifests', onUnread);
   const workloads = await readUnnamedWorkloads(withoutDriverJobs(session, tick.kinds, observed), entries);
+  const { trustsHistory } = options;
   const logOptions = session.store.readLog && options.logs;
   const logTail = logOptions && (() => undefined);
-  const asking = { ...input, evidence: { ...evidence.asking, workloads, logTail } };
+  const asking = { ...input, evidence: { ...evidence.asking, workloads, logTail, trustsHistory } };
   const first = changeSet.schedules.map((schedule) => {
     const before = evidence.requests();
     return { schedule, row: assessSchedule(schedule, asking), isSuspect: evidence.requests() > before };
   });
-  const found = { ...(await evidence.read()), workloads };
+  const found = { ...(await evidence.read()), workloads, trustsHistory };
   const suspects = first.filter(({ isSuspect }) => isSuspect).map(({ schedule }) => schedule);
   const informed = await withLogs(session, suspects, logOptions, (schedule, logTail) =>
     assessSchedule(schedule, { ...input, evidence: { ...found, logTail } }),

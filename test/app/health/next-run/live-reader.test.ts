@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { liveReader } from '#app/health/next-run/live-reader.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 
@@ -17,3 +17,26 @@ test.each([
   expect([...reader.unreadKinds]).toEqual(unreadKinds);
   expect(reader.failedAnswers()).toBe(failedAnswers);
 });
+
+test.each([
+  [3, true, 3],
+  [20, true, 0],
+  [20, false, 20],
+])(
+  '%i Namespaces, with the right to list them %s, take %i requests by name',
+  async (count, mayList, gets) => {
+    const names = Array.from({ length: count }, (_, index) => `team-${index}`);
+    const store = memoryStore({
+      objects: names.map((name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })),
+    });
+    const get = vi.fn(store.get);
+    const list = mayList ? store.list : async () => ({ state: 'unreadable', reason: 'forbidden' });
+    const reader = liveReader({ ...store, get, list });
+    const lookUp = () =>
+      names.map((name) => reader.live.object({ group: '', kind: 'Namespace', namespace: '', name }));
+    lookUp();
+    await reader.read();
+    expect(lookUp().map(({ object }) => object?.metadata.name)).toEqual(names);
+    expect(get).toHaveBeenCalledTimes(gets);
+  },
+);
