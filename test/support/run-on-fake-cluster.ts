@@ -30,5 +30,6 @@ export async function runOnFakeCluster(
     .objects()
     .filter(({ kind }) => kind === 'Job')
     .map(({ metadata }) => metadata.name);
-  return { ...result, jobs, pushes, writes: server.requests().filter(({ method }) => method !== 'GET') };
+  const requests = server.requests();
+  return { ...result, jobs, pushes, requests, writes: requests.filter(({ method }) => method !== 'GET') };
 }

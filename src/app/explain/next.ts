@@ -4,7 +4,7 @@ import { readSettings } from '#app/session/config/settings.ts';
 import type { Input } from '#app/session/load/input.ts';
 import type { RepositorySource } from '#app/session/load/manifest-source.ts';
 import { distinctDiagnostics, loadRepository, targetsWith, toSource } from '#app/session/load/repository.ts';
-import { type Call, resolveNow } from '#app/session/load/session.ts';
+import { type Call, type Loaded, resolveNow } from '#app/session/load/session.ts';
 import type { CommonOptions, Optional } from '#app/session/options.ts';
 import {
   distinctNotices,
@@ -16,7 +16,7 @@ import {
 import { openDisplayZone } from '#app/tick/select/display-zone.ts';
 import { scheduleOnlyTickOptions, withAllSchedules } from '#app/tick/select/find-schedule.ts';
 import { matchesRef, parseScheduleFilter } from '#app/tick/select/object-ref.ts';
-import { resultStatusOfReads } from '#app/tick/tick.ts';
+import { type EvaluateOptions, resultStatusOfReads } from '#app/tick/tick.ts';
 import { hashNamespaceNotes } from '#core/checks/hash-namespace.ts';
 import { type ForecastWindow, forecastSchedules, type ScheduleForecast } from '#core/forecast/forecast.ts';
 import { toForecastDocument } from '#core/forecast/forecast-document.ts';
@@ -133,7 +133,12 @@ export async function next(call: Call<NextOptions>): Promise<NextResult> {
   const zone = options.timeZone === undefined ? undefined : openDisplayZone(options.timeZone);
   if (store.kind === 'directory' && store.manifests.kind === 'repository' && store.state === undefined)
     return nextInRepository(call, store.manifests);
-  return withAllSchedules({ ...call, overrides: scheduleOnlyTickOptions }, (evaluation, changeSet) => {
+  const overrides = (loaded: Loaded): EvaluateOptions => ({
+    ...scheduleOnlyTickOptions(loaded),
+    // Future slots need no more runs than a tick reads, and no sweep.
+    ...(store.kind === 'cluster' && { reading: 'needed', postponedSweeps: new Set() }),
+  });
+  return withAllSchedules({ ...call, overrides }, (evaluation, changeSet) => {
     const { tick, now } = evaluation;
     let listed = 0;
     const own = changeSet.schedules.flatMap((schedule) => {

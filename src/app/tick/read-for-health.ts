@@ -7,6 +7,7 @@ import {
   listType,
   listTypes,
   lookUp,
+  MAX_NAMESPACES,
   type Reader,
   SMALL,
 } from '#app/session/load/list.ts';
@@ -25,6 +26,7 @@ import { groupIdOf } from '#core/object/group.ts';
 import { compareText, keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
+import { isOfType } from '#core/object/resource.ts';
 import { firstStageTypes, namespacesOrAll, referredTypes } from '#core/read-plan/reading.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { isOfShard, type Shard } from '#core/reconcile/shard.ts';
@@ -51,6 +53,8 @@ export interface AfterTick {
 export interface HealthRequest {
   readonly kinds: readonly ScheduleKind[];
   readonly settings: Settings;
+  /** The kinds whose health is wanted, if the others are read only because these may wait for them. */
+  readonly shownKinds?: readonly ScheduleKind[];
   readonly selection: Selection;
   /** Default: all schedules. */
   readonly shard?: Shard | undefined;
@@ -63,11 +67,28 @@ export interface HealthRequest {
   readonly afterTick?: AfterTick;
 }
 
-type RunsRequest = HealthRequest & {
-  readonly history: StoredHistory;
-  readonly kind: ScheduleKind;
-  readonly observed: Observed;
-};
+type KindRequest = HealthRequest & { readonly kind: ScheduleKind; readonly observed: Observed };
+type RunsRequest = KindRequest & { readonly history: StoredHistory };
+
+/**
+ * The kinds whose runs the health of the selected schedules depends on. If those schedules are in a few of the kind's
+ * namespaces, the kind's lists are limited to these.
+ */
+function wantedSchedules(request: HealthRequest, observed: Observed): ReadonlyMap<ScheduleKind, ListOptions> {
+  const { kinds, shownKinds = kinds, selection, afterTick } = request;
+  const isShown = (one: KubeObject): boolean =>
+    isSelected(one, selection) && shownKinds.some(({ resource }) => isOfType(one, resource));
+  const entries = kinds.flatMap((kind) => {
+    const all = objectsOf(observed, kind.resource).map(({ object }) => object);
+    const own =
+      afterTick || all.every(isShown) ? all : schedulesWithAwaited({ ...request, kind, observed }, isShown);
+    const namespaces = [...new Set(own.map(namespaceOf))].sort();
+    const isFew =
+      namespaces.length <= MAX_NAMESPACES && namespaces.length < new Set(all.map(namespaceOf)).size;
+    return own.length === 0 ? [] : [[kind, isFew ? { namespaces } : {}] as const];
+  });
+  return new Map(entries);
+}
 
 /** Reads schedules, their referents and some of their runs. A decision made from these must not be applied. */
 export async function readForHealth(reader: Reader, request: HealthRequest): Promise<Observed> {
@@ -77,7 +98,8 @@ export async function readForHealth(reader: Reader, request: HealthRequest): Pro
   const schedules = await listTypes(reader, firstStageTypes(users), withEdits);
   const referents = await listTypes(reader, referredTypes(schedules, users), withEdits);
   const observed = new Map([...schedules, ...referents]);
-  const used = kinds.filter(({ resource }) => objectsOf(observed, resource).length > 0);
+  const wanted = wantedSchedules(request, observed);
+  const used = [...wanted.keys()];
   const runReader = withoutDriverJobs(reader, kinds, observed);
   const readRuns = async (kind: ScheduleKind) => {
     const listing = await (history?.pages &&
@@ -85,6 +107,7 @@ export async function readForHealth(reader: Reader, request: HealthRequest): Pro
     request.origin === 'cluster'
       ? readUnrecordedRuns(runReader, { ...request, history, kind, observed })
       : listType(runReader, kind.run, {
+          ...wanted.get(kind),
           compact: runCompactor(),
           reduce: recentOnly(kind, reading === 'history'),
         }));
@@ -95,8 +118,15 @@ export async function readForHealth(reader: Reader, request: HealthRequest): Pro
   const [runs, classes] = await Promise.all([Promise.all(used.map(readRuns)), listTypes(reader, classTypes)]);
   // These are read after the runs, so that a run that has just succeeded does not lack its Backup.
   const resultTypes = types.filter(({ namespaced }) => namespaced);
-  const results = await listTypes(reader, resultTypes, () => ({ compact: runCompactor() }));
-  return new Map([...observed, ...runs, ...classes, ...results]);
+  const results = await listTypes(reader, resultTypes, (type) => {
+    const users = used.filter(({ healthTypes }) => healthTypes?.includes(type));
+    return { ...(users.length === 1 && users[0] && wanted.get(users[0])), compact: runCompactor() };
+  });
+  // A missing list would make the schedules that nobody has asked about unreadable.
+  const unwanted = kinds
+    .filter((kind) => !wanted.has(kind) && objectsOf(observed, kind.resource).length > 0)
+    .map(({ run }): [string, Listing] => [typeId(run), { state: 'read', objects: [] }]);
+  return new Map([...unwanted, ...observed, ...runs, ...classes, ...results]);
 }
 
 function namespaceOf({ metadata }: KubeObject): string {
@@ -199,7 +229,7 @@ async function listIfShort(
 
 /** The predecessors of these followers, if they are of the request's kind. */
 function predecessorsOfKind(
-  request: RunsRequest,
+  request: KindRequest,
   isWanted: (follower: KubeObject) => boolean,
 ): readonly KubeObject[] {
   const all = request.kinds.flatMap(({ resource }) => objectsOf(request.observed, resource));
@@ -210,7 +240,7 @@ function predecessorsOfKind(
 
 /** Selects schedules of the kind, and those that they may wait for: their predecessors, and the members of their groups. */
 function schedulesWithAwaited(
-  request: RunsRequest,
+  request: KindRequest,
   isWanted: (schedule: KubeObject) => boolean,
 ): readonly KubeObject[] {
   const members = [...membersByUid(request).values()];

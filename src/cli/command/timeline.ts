@@ -73,21 +73,29 @@ With -f, add --state to include the status and runs that reconcile recorded.`,
       windowSeconds: flags.window,
       timeZone: flags.timezone,
     };
-    return present(io, flags, timeline(callOf(io, flags, options)), async (result) => {
-      const style = { ...textOptions(io.stdout, io, flags), failedReads: result.failedReads === true };
-      const renderers: Renderers<typeof flags.output> = {
-        text: () => timelineText(result.timeline, style),
-        svg: async () =>
-          (await import('#cli/output/explain/timeline/timeline-svg.ts')).timelineSvg(result.timeline, style),
-        html: async () =>
-          (await import('#cli/output/explain/timeline/timeline-html.ts')).timelineHtml(
-            result.timeline,
-            style,
-          ),
-        json: () => toJson(result.document()),
-      };
-      io.stdout.write(await renderers[flags.output]());
-      return EXIT_BY_STATUS[result.status];
-    });
+    return present(
+      io,
+      flags,
+      timeline(callOf(io, flags, options), flags.output === 'html'),
+      async (result) => {
+        const style = { ...textOptions(io.stdout, io, flags), failedReads: result.failedReads === true };
+        const renderers: Renderers<typeof flags.output> = {
+          text: () => timelineText(result.timeline, style),
+          svg: async () =>
+            (await import('#cli/output/explain/timeline/timeline-svg.ts')).timelineSvg(
+              result.timeline,
+              style,
+            ),
+          html: async () =>
+            (await import('#cli/output/explain/timeline/timeline-html.ts')).timelineHtml(
+              result.timeline,
+              style,
+            ),
+          json: () => toJson(result.document()),
+        };
+        io.stdout.write(await renderers[flags.output]());
+        return EXIT_BY_STATUS[result.status];
+      },
+    );
   },
 });

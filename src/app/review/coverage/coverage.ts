@@ -15,6 +15,7 @@ import { checkReferences } from '#app/health/next-run/reference-check.ts';
 import { type HealthReadResult, readHealth } from '#app/health/status/read-health.ts';
 import { readSettings } from '#app/session/config/settings.ts';
 import { withStoredHistory } from '#app/session/history/command-history.ts';
+import { listTypes } from '#app/session/load/list.ts';
 import type { RepositorySource } from '#app/session/load/manifest-source.ts';
 import {
   buildErrors,
@@ -22,7 +23,7 @@ import {
   renderRepositories,
   toSource,
 } from '#app/session/load/repository.ts';
-import { isSelected } from '#app/session/load/select.ts';
+import { isSelected, type Selection } from '#app/session/load/select.ts';
 import { resolveNow, type Session, type StoreRef, withSession } from '#app/session/load/session.ts';
 import type { CommonOptions, Optional } from '#app/session/options.ts';
 import type { Ports } from '#app/session/ports.ts';
@@ -37,13 +38,14 @@ import { knownTypes } from '#core/kind/types-of.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { type Observed, objectsOf } from '#core/model/observed.ts';
 import { toUnresolved, type UnresolvedInput } from '#core/model/unresolved.ts';
-import type { SourcedObject } from '#core/object/object.ts';
+import { keyId, keyOf } from '#core/object/key.ts';
+import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { DEPLOYMENT } from '#core/object/resource.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { StartProblems } from '#health/next-run/next-run.ts';
 import { CRON_JOB } from '#review/coverage/annotations.ts';
-import { assessCoverage } from '#review/coverage/assess.ts';
+import { assessCoverage, schedulesOfData } from '#review/coverage/assess.ts';
 import type { CoverageReport } from '#review/coverage/coverage.ts';
 import { toCoverageDocument } from '#review/coverage/coverage-document.ts';
 import type { CoverageDocument } from '#review/coverage/coverage-schema.ts';
@@ -51,7 +53,7 @@ import { WORKLOAD_TYPES } from '#review/coverage/inventory.ts';
 import { whyUnread } from '#review/coverage/links.ts';
 import { type GapMeter, longestGapFinder } from '#review/coverage/longest-gap.ts';
 import { unevaluatedIn } from '#review/repository/unrendered/unevaluated.ts';
-import { namespacesToAssess, selectPossibleBackups, widenToNamedJobs } from './one-namespace.ts';
+import { namespacesToAssess, widenToNamedJobs } from './one-namespace.ts';
 import { readSuggestions } from './suggest/read.ts';
 
 export type CoverageOptions = CommonOptions &
@@ -133,6 +135,16 @@ async function declaredProblems(session: Session, tick: Tick, rendered?: Rendere
   return mergeProblems(ofRuns, references.podProblems());
 }
 
+/** The coverage and the evaluation share these lists, and health needs the times of their edits. */
+function listLiveSchedules(session: Session): Promise<Observed> {
+  const types = session.origin === 'cluster' ? session.kinds.map(({ resource }) => resource) : [];
+  return listTypes(session, types, () => ({ records: 'edits' }));
+}
+
+function onlySchedules(ids: ReadonlySet<string>): Selection {
+  return { isIgnored: (schedule) => !ids.has(keyId(keyOf(schedule))) };
+}
+
 async function assessSession(
   session: Session,
   options: CoverageOptions,
@@ -142,28 +154,33 @@ async function assessSession(
   const { ports, store, now, forecastKinds: forecasts, selection } = session;
   const isLive = session.origin === 'cluster';
   const kinds = [...ports.kinds, ...forecasts];
+  const known = await listLiveSchedules(session);
+  const more = [CRON_JOB, ...(isLive ? [DEPLOYMENT] : WORKLOAD_TYPES)];
+  const listed = rendered ? [] : await listCoverageObjects(store, kinds, known, more);
+  const wider = namespaces && widenToNamedJobs(session, kinds, new Map(listed), namespaces);
+  if (wider) return assessSession(session, options, rendered, wider);
+  const runs = isLive ? await listRuns(store, kinds, new Map(listed)) : new Map();
+  const manifests = rendered?.objects ?? session.input.objects;
+  const observed = new Map([...observeManifests(manifests, kinds), ...listed, ...runs]);
+  const unresolved = rendered?.unresolved ?? unrenderedFiles(session);
+  const input = {
+    kinds,
+    observed,
+    unresolved,
+    isLive,
+    isSelected: (one: KubeObject) => isSelected(one, selection),
+  };
   // -n and -l select volumes and databases, whose backups may have other labels or namespaces.
   const evaluation = await evaluate(session, {
     ...scheduleOnlyTickOptions(session),
     reading: 'health',
     forecasts,
-    selection: namespaces ? selectPossibleBackups(kinds, namespaces) : {},
+    reads: { ...session.reads, known },
+    selection: isLive ? onlySchedules(schedulesOfData(input, now)) : {},
   });
   const { tick, changeSet } = evaluation;
-  const listed = rendered
-    ? []
-    : await listCoverageObjects(store, kinds, new Map(), [
-        CRON_JOB,
-        ...(isLive ? [DEPLOYMENT] : WORKLOAD_TYPES),
-      ]);
-  const wider = namespaces && widenToNamedJobs(session, kinds, new Map(listed), namespaces);
-  if (wider) return assessSession(session, options, rendered, wider);
-  const runs = isLive ? await listRuns(store, kinds, new Map(listed)) : new Map();
   const health = isLive ? await backupHealth(evaluation) : undefined;
-  const manifests = rendered?.objects ?? session.input.objects;
-  const observed = new Map([...observeManifests(manifests, kinds), ...listed, ...runs]);
   const startProblems = health?.startProblems ?? (await declaredProblems(session, tick, rendered));
-  const input = { kinds, observed, unresolved: rendered?.unresolved ?? unrenderedFiles(session), isLive };
   const coverage = assessCoverage(
     {
       ...input,
@@ -172,7 +189,6 @@ async function assessSession(
       health: health?.rows,
       startProblems,
       now,
-      isSelected: (object) => isSelected(object, selection),
     },
     rendered?.gapOf,
   );

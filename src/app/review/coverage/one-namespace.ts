@@ -1,11 +1,10 @@
-/** Limits `coverage -n` on a cluster to the schedules that can back up the data of that namespace. */
+/** Limits `coverage -n` on a cluster to the namespaces whose CronJobs can back up its data. */
 
-import { namespacesToRead, type Selection } from '#app/session/load/select.ts';
+import { namespacesToRead } from '#app/session/load/select.ts';
 import type { Session } from '#app/session/load/session.ts';
 import { dataTypesOf } from '#core/kind/backup-rules.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { type Observed, objectsOf } from '#core/model/observed.ts';
-import { isOfType } from '#core/object/resource.ts';
 import { backupSettings } from '#review/coverage/annotations.ts';
 
 /** Undefined unless the store lists runs only in the namespace of `-n`, and other types in all. */
@@ -17,15 +16,6 @@ export function namespacesToAssess({
 }: Session): readonly string[] | undefined {
   const { fallback } = namespacesToRead(options, hasConfig ? config : {});
   return ref.kind === 'cluster' && fallback.length > 0 ? fallback : undefined;
-}
-
-export function selectPossibleBackups(kinds: readonly BaseKind[], namespaces: readonly string[]): Selection {
-  const clusterWide = kinds.filter(({ resource, backups }) => backups?.isClusterWide || !resource.namespaced);
-  return {
-    isIgnored: (schedule) =>
-      !namespaces.includes(schedule.metadata.namespace ?? '') &&
-      !clusterWide.some(({ resource }) => isOfType(schedule, resource)),
-  };
 }
 
 /**

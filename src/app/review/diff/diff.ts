@@ -33,6 +33,7 @@ import { withoutUntrackedValues } from '#review/diff/untracked-values.ts';
 import { changedUnevaluatedInputs, type PlainManifests } from '#review/repository/unrendered/unevaluated.ts';
 import type { ParseCache } from '#source/parse-cache.ts';
 import { pathsOfSide, withAbsentPaths } from './absent-paths.ts';
+import { affectedNamespaces } from './affected-namespaces.ts';
 import { backupsOffWarnings } from './backups-off.ts';
 import { readCommitTrailers } from './commit-trailers.ts';
 import { findCoverageChanges } from './coverage-changes.ts';
@@ -210,7 +211,8 @@ async function decideTarget(
 ): Promise<DecidedTarget> {
   const { merge } = sides;
   const manifests = await readSides(sides.base, sides.head, shared);
-  const live = await shared.readLive();
+  const affected = affectedNamespaces(manifests, shared);
+  const live = await shared.readLive(affected);
   const inputs = configureSides(...manifests, shared, live?.installation);
   const { request } = inputs[1];
   const [decidedBase, decidedHead, ticks] = await decideTickForEachSide(...inputs, live?.observed);
@@ -229,7 +231,13 @@ async function decideTarget(
   const overwrites = overwrittenData(restores, ticks[1].observed, request.selection);
   const warnings = [...encryptionWarnings(base, head, ticks), ...cancelledRestoreWarnings(restores)];
   const diagnostics = [...head.diagnostics, ...more, ...tried, ...warnings, ...(sides.problems ?? [])];
-  const [before, after] = await withNextRuns([base, { ...head, diagnostics }], inputs, ticks, sides.targets);
+  const [before, after] = await withNextRuns(
+    [base, { ...head, diagnostics }],
+    inputs,
+    ticks,
+    sides.targets,
+    affected,
+  );
   return { ...sides, ...corrected, base: before, head: after, inputs, ticks, policyErrors, overwrites };
 }
 

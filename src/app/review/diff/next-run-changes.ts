@@ -23,12 +23,16 @@ import type { ConfiguredSide } from './side-settings.ts';
 
 type Pair<T> = readonly [base: T, head: T];
 
-/** Adds to each side why the next runs of its schedules cannot start. The comparison reports the new reasons. */
+/**
+ * Adds to each side why the next runs of its schedules cannot start. The comparison reports the new reasons.
+ * @param affected the only namespaces that can have new ones, if they are known
+ */
 export async function withNextRuns(
   sides: Pair<ComparedSide>,
   inputs: Pair<ConfiguredSide>,
   ticks: Pair<Tick>,
   targets: TargetPair | undefined,
+  affected: readonly string[] | undefined,
 ): Promise<Pair<ComparedSide>> {
   const objectsOf = (index: 0 | 1): readonly SourcedObject[] => [
     ...inputs[index].input.objects,
@@ -38,7 +42,9 @@ export async function withNextRuns(
   const checksPods = targets === undefined && inputs[0].source.kind !== 'cluster';
   const check = async (index: 0 | 1, scheduler: Scheduler, isRemoved: (key: ObjectKey) => boolean) => {
     const [side, tick, { request, references }] = [sides[index], ticks[index], inputs[index]];
-    const entries = decidedEntries(tick.reconciliation);
+    const entries = decidedEntries(tick.reconciliation).filter(
+      ({ schedule }) => affected?.includes(schedule.object.metadata.namespace ?? '') ?? true,
+    );
     const ofRuns = await declaredNextRuns(entries, {
       ...tick,
       now: request.now,

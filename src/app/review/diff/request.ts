@@ -8,7 +8,13 @@ import type { Installation } from '#app/session/load/installation.ts';
 import { usableFor } from '#app/session/load/installed-settings.ts';
 import { listTypes } from '#app/session/load/list.ts';
 import { openCapture } from '#app/session/load/open-capture.ts';
-import { namespaceOf, narrowedSelection, type Selection, selectionOf } from '#app/session/load/select.ts';
+import {
+  localTypes,
+  namespaceOf,
+  narrowedSelection,
+  type Selection,
+  selectionOf,
+} from '#app/session/load/select.ts';
 import {
   type ClusterStoreRef,
   connectCluster,
@@ -62,7 +68,8 @@ export interface DiffRequest {
   readonly selection: Selection;
   readonly statuses: StatusSource | undefined;
   readonly state: string | undefined;
-  readonly readLive: () => Promise<Live | undefined>;
+  /** @param namespaces the only ones whose runs matter, if the change cannot affect others */
+  readonly readLive: (namespaces: readonly string[] | undefined) => Promise<Live | undefined>;
 }
 
 /** The cluster or capture that supplies the statuses. */
@@ -76,10 +83,15 @@ async function readCluster(
   ref: ClusterStoreRef,
   options: CommonOptions,
   { config, kinds, drivers, forecastKinds }: TickSettings,
+  namespaces: readonly string[] | undefined,
 ): Promise<Live> {
   const store = await connectCluster(ports, ref, options, config);
   try {
-    const observed = await listTypes({ store }, typesOf(kinds, drivers));
+    const types = localTypes({ kinds, drivers }).filter(
+      (type) => !kinds.some((one) => one.resource === type),
+    );
+    const reads = namespaces && namespaceOf(options) === undefined ? { local: { types, namespaces } } : {};
+    const observed = await listTypes({ store, reads }, typesOf(kinds, drivers));
     if ([...observed.values()].every(({ state }) => state === 'unreadable'))
       throw diagnosticError('Unavailable', [
         ...store.diagnostics(),
@@ -128,9 +140,9 @@ export async function loadDiffRequest(
     selection: (isConfigGiven(options, read.config) ? selectionOf : narrowedSelection)(options, read.config),
     statuses,
     state,
-    readLive: async () =>
+    readLive: async (namespaces) =>
       statuses?.kind === 'cluster'
-        ? readCluster(ports, statuses, options, read)
+        ? readCluster(ports, statuses, options, read, namespaces)
         : captured && { observed: await listTypes(captured, typesOf(read.kinds, read.drivers)) },
   };
 }
