@@ -61,7 +61,7 @@ async function timeRow(
   sample: Sampler,
 ): Promise<readonly Cell[]> {
   const { store, row, size } = where;
-  const builds = buildsWith(row.share && size === 'usual' ? run.baseline : undefined);
+  const builds = buildsWith(row.share && size === 'large' ? run.baseline : undefined);
   const isShort =
     isForOneNamespace(row.line) && (size === 'alone' || size === (store === 'files' ? 'usual' : 'large'));
   try {
@@ -72,6 +72,8 @@ async function timeRow(
     }
     const rounds = run.rounds * (isShort ? SHORT_SAMPLES : 1);
     const turns = await takeTurns(builds, rounds, ({ bundle }) => sample(bundle, row.line));
+    const outputs = new Set(turns.flatMap(([, samples]) => samples.map(({ output }) => output)));
+    if (builds.length > 1 && outputs.size > 1) throw new Error("the builds' outputs differ");
     run.say(
       `${size}: ${titleOf(row.line)}: ${turns.map(([, samples]) => costText({ samples })).join(' against ')}`,
     );

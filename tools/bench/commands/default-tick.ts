@@ -24,9 +24,11 @@ import type { Sink } from './sink.ts';
 /** The first of these ticks cannot fill the whole run history. */
 const FILLING_MINUTES = [16, 17, 18];
 
+export const IDLE = 'nothing is due';
+
 /** In minute 20, the five-minute CronJobs are due. `controllerAt` is how far Kubernetes has got by then, in seconds. */
 const TICKS = [
-  { title: 'nothing is due', minute: 19 },
+  { title: IDLE, minute: 19 },
   { title: 'a tenth are due', minute: 20 },
   { title: 'a tenth have finished', minute: 21, controllerAt: 21 * MINUTE },
 ];

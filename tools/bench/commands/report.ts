@@ -1,8 +1,18 @@
-/** The Markdown tables of the section `commands`, as docs/development/benchmarks.md has them. */
+/** The Markdown tables of the section `commands`. */
 
 import { median } from '#tools/bench/section.ts';
+import { IDLE } from './default-tick.ts';
 import type { SizeName } from './objects.ts';
-import { isForOneNamespace, READ_ONE, type Row, SIMULATE_ONE, titleOf } from './rows.ts';
+import {
+  DIFF_ONE,
+  IN_NAMESPACE,
+  isForOneNamespace,
+  LIST_SCHEDULES,
+  READ_ONE,
+  type Row,
+  SIMULATE_ONE,
+  titleOf,
+} from './rows.ts';
 import type { Sample } from './sample.ts';
 
 export interface Cell {
@@ -21,7 +31,7 @@ export interface TickCell extends Pick<Cell, 'isBaseline' | 'samples'> {
 type Measured = Pick<Cell, 'samples'> | undefined;
 
 const SHOWN_SIZES = ['small', 'usual', 'large'] as const;
-const MOST = { oneNamespace: 1.5, oneSchedule: 2, tick: 0.5, growth: 12 };
+const MOST = { oneNamespace: 1.5, oneSchedule: 2, oneFile: 2, tickRequests: 0.6, growth: 12 };
 
 /** Not a number if it was not measured. */
 function cpuOf(cell: Measured): number {
@@ -86,17 +96,31 @@ function worstRow(work: string, groups: Groups, reference: SizeName, most: numbe
   return worst ? targetRow(`${work}; the worst is \`${titleOf(worst.line)}\``, worst.ratio, most) : [];
 }
 
+function cpuOfLine(cells: readonly Cell[], line: string, size: SizeName): number {
+  return cpuOf(
+    cellAt(
+      cells.filter(({ row }) => row.line === line),
+      size,
+    ),
+  );
+}
+
 /** The time of reading the other schedules is left out. */
 function oneScheduleRatio(cells: readonly Cell[]): number {
-  const cpu = (line: string, size: SizeName): number =>
-    cpuOf(
-      cellAt(
-        cells.filter(({ row }) => row.line === line),
-        size,
-      ),
-    );
+  const cpu = (line: string, size: SizeName): number => cpuOfLine(cells, line, size);
   const reading = cpu(READ_ONE, 'usual') - cpu(READ_ONE, 'alone');
   return (cpu(SIMULATE_ONE, 'usual') - reading) / cpu(SIMULATE_ONE, 'alone');
+}
+
+/** The time of listing the other namespaces' schedules is left out. */
+function oneFileRatio(cells: readonly Cell[]): number {
+  const cpu = (line: string): number => cpuOfLine(cells, line, 'large');
+  const listing = cpu(LIST_SCHEDULES) - cpu(LIST_SCHEDULES + IN_NAMESPACE);
+  return (cpu(DIFF_ONE) - listing) / cpu(DIFF_ONE + IN_NAMESPACE);
+}
+
+function requestsOf(cell: Measured): number {
+  return median(cell?.samples.flatMap(({ requests }) => requests ?? []) ?? []);
 }
 
 export function report(cells: readonly Cell[], ticks: readonly TickCell[]): string {
@@ -121,23 +145,30 @@ export function report(cells: readonly Cell[], ticks: readonly TickCell[]): stri
       oneScheduleRatio(cells),
       MOST.oneSchedule,
     ),
+    ...targetRow(
+      '`diff` of one file against the large cluster, without and with `-n`',
+      oneFileRatio(cells),
+      MOST.oneFile,
+    ),
     ...[...all].flatMap(([{ line, share }, own]) => {
-      const ratio = cpuOf(cellAt(own, 'usual')) / cpuOf(cellAt(own, 'usual', true));
+      const ratio = cpuOf(cellAt(own, 'large')) / cpuOf(cellAt(own, 'large', true));
       return share === undefined
         ? []
-        : targetRow(`\`${titleOf(line)}\` on files, against the baseline`, ratio, share);
+        : targetRow(`\`${titleOf(line)}\` in the large cluster, against the baseline`, ratio, share);
     }),
-    ...byTick.flatMap(({ title, current, baseline }) =>
-      targetRow(
-        `The default tick when ${title}, against the baseline`,
-        cpuOf(current) / cpuOf(baseline),
-        MOST.tick,
+    ...byTick
+      .filter(({ title }) => title === IDLE)
+      .flatMap(({ current, baseline }) =>
+        targetRow(
+          `Requests of the default tick when ${IDLE}, against the baseline`,
+          requestsOf(current) / requestsOf(baseline),
+          MOST.tickRequests,
+        ),
       ),
-    ),
     ...worstRow('A command at the large size, against the usual one', all, 'usual', MOST.growth),
   ];
   return [
-    ...markdown(['CPU time of', 'Ratio', 'Target', 'Met'], targets),
+    ...markdown(['CPU time, unless noted', 'Ratio', 'Target', 'Met'], targets),
     ...costTable(
       'On files',
       groupsOf(({ store }) => store === 'files'),

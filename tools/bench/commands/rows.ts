@@ -7,7 +7,7 @@ export interface Row {
   readonly line: string;
   /** Default: `small`, `usual` and `large`. */
   readonly sizes?: readonly SizeName[];
-  /** The most CPU time at the usual size, as a share of 0.10.0's. */
+  /** The most CPU time at the large size, as a share of the baseline's. Both must print the same. */
   readonly share?: number;
 }
 
@@ -20,6 +20,12 @@ const ALL_SIZES: readonly SizeName[] = ['small', 'alone', 'usual', 'large'];
 /** It only reads the input, so it shows how much of `SIMULATE_ONE` is reading. */
 export const READ_ONE = `next ${JOB} ${FILES}`;
 export const SIMULATE_ONE = `simulate ${JOB} ${FILES}`;
+
+export const DIFF_ONE = 'diff -f deploy/team-0/job-0.yaml --base cluster';
+/** The cluster has no volumes, so this only lists the schedules. */
+export const LIST_SCHEDULES = 'coverage';
+export const IN_NAMESPACE = ' -n team-0';
+const HALVED = [LIST_SCHEDULES, 'next', 'timeline', 'status cronjob'];
 
 /** `reconcile` comes before the rows that read its state. */
 export const FILE_ROWS: readonly Row[] = [
@@ -45,9 +51,9 @@ export const FILE_ROWS: readonly Row[] = [
     'library: plan',
     'library: status',
     'library: validate',
+    `diff ${FILES} --base git:HEAD`,
+    `simulate --for 1d ${FILES}`,
   ].map((line) => ({ line })),
-  { line: `diff ${FILES} --base git:HEAD`, share: 0.7 },
-  { line: `simulate --for 1d ${FILES}`, share: 0.5 },
   ...[READ_ONE, SIMULATE_ONE].map((line) => ({ line, sizes: ALL_SIZES })),
   ...[
     'version',
@@ -61,10 +67,9 @@ export const FILE_ROWS: readonly Row[] = [
 /** `CONFIG` is the chart's configuration, and `STORAGE` a directory with the artifacts. Only the last rows write. */
 export const CLUSTER_ROWS: readonly Row[] = [
   'status',
-  'coverage',
   'plan',
-  'next',
-  'timeline',
+  ...HALVED,
+  DIFF_ONE,
   `diff ${FILES} --base cluster`,
   'get backups -A',
   'get handovers -A',
@@ -75,12 +80,12 @@ export const CLUSTER_ROWS: readonly Row[] = [
   'library: plan',
   'library: status',
   'status -n team-0',
-  'coverage -n team-0',
+  LIST_SCHEDULES + IN_NAMESPACE,
   'plan -n team-0',
   'next -n team-0',
   'timeline -n team-0',
   'simulate --for 1h -n team-0',
-  'diff -f deploy/team-0 --base cluster -n team-0',
+  DIFF_ONE + IN_NAMESPACE,
   'get backups -n team-0',
   'get handovers -n team-0',
   'adopt --all --dry-run=client -n team-0',
@@ -101,7 +106,11 @@ export const CLUSTER_ROWS: readonly Row[] = [
   'import backups -n team-0 --source STORAGE --dry-run=client',
   'reconcile -n team-0 --dry-run=server',
   'reconcile --config CONFIG',
-].map((line) => (isForOneNamespace(line) ? { line, sizes: ALL_SIZES } : { line }));
+].map((line) =>
+  isForOneNamespace(line)
+    ? { line, sizes: ALL_SIZES }
+    : { line, ...(HALVED.includes(line) && { share: 0.5 }) },
+);
 
 export function isForOneNamespace(line: string): boolean {
   return line.includes(' -n ');
@@ -109,5 +118,5 @@ export function isForOneNamespace(line: string): boolean {
 
 /** The name in the tables. */
 export function titleOf(line: string): string {
-  return line.replace(/ (-R -f deploy|-f deploy\S+|--(state|config|source|to) \S+|--dry-run\S*)/g, '');
+  return line.replace(/ (-R -f deploy|--(state|config|source|to) \S+|--dry-run\S*)/g, '');
 }

@@ -1,6 +1,7 @@
 /** Runs one command line of the section `commands`, and measures it. */
 
 import { spawn } from 'node:child_process';
+import { hash } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
@@ -8,6 +9,8 @@ import { endOf, TELL_USAGE, TICK_HEAP, type Usage } from '#test/cluster/support/
 
 export interface Sample extends Usage {
   readonly requests?: number;
+  /** The hash of the standard output. */
+  readonly output: string;
 }
 
 export interface Place {
@@ -52,7 +55,8 @@ export async function takeSample(bundle: string, line: string, place: Place): Pr
     env: { ...process.env, NO_COLOR: '1', KUBECONFIG, KUBERNETES_SERVICE_HOST: undefined },
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
   });
-  const { code, usage, stderr } = await endOf(child, performance.now());
-  if (usage && (code === 0 || (code === 3 && REPORTS_FINDINGS.test(line)))) return usage;
+  const { code, usage, stdout, stderr } = await endOf(child, performance.now());
+  if (usage && (code === 0 || (code === 3 && REPORTS_FINDINGS.test(line))))
+    return { ...usage, output: hash('sha256', stdout) };
   throw new Error(`exit code ${code}: ${stderr.slice(-500)}`);
 }
