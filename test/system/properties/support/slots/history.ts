@@ -71,6 +71,7 @@ export class History {
       clock,
       sketches: new Map(sketches.map((one) => [one.name, one])),
       runs: [],
+      moves: [],
       passed: new Map(managed.map(({ name }) => [name, []])),
       confirmed: new Map(managed.map(({ name }) => [name, []])),
     };
@@ -213,6 +214,7 @@ export class History {
     if (this.edited.has(sketch.name)) return;
     const changed = { ...sketch, ...change };
     this.edited.add(sketch.name);
+    if (event === 'move') this.ledger.moves.push({ at: this.now, before: sketch });
     this.ledger.sketches.set(sketch.name, changed);
     this.cluster.apply(manifestOf(this.ledger.clock, changed));
     this.note(event, `${sketch.name} ${JSON.stringify(change)}`);

@@ -26,6 +26,8 @@ export interface Ledger {
   readonly clock: Clock;
   readonly sketches: Map<string, Sketch>;
   readonly runs: TrueRun[];
+  /** The edits of a schedule's times, each with the schedule before it. */
+  readonly moves: { readonly at: number; readonly before: Sketch }[];
   /** By schedule: the times that were a slot when they passed. */
   readonly passed: Map<string, number[]>;
   /** By schedule: those of them that still were a slot at the next complete tick. */
@@ -42,6 +44,10 @@ interface HistoryItem {
 
 function runsOf({ runs }: Ledger, name: string): TrueRun[] {
   return runs.filter((run) => run.name === name);
+}
+
+function movesSince({ moves }: Ledger, name: string, since: number): Ledger['moves'] {
+  return moves.filter(({ at, before }) => before.name === name && at >= since);
 }
 
 function isLate({ slot, at }: Start): boolean {
@@ -77,7 +83,7 @@ function overlapsInGroup({ sketches, runs }: Ledger, { name }: Start): boolean {
 /**
  * 4. When a follower's slot starts, a run of its predecessor has succeeded since the needed slot. That run is for that slot
  * or a later one, or was started by hand since. Any other run passes for it only if it was deleted before a tick could
- * see it, at or after the needed slot.
+ * see it, at or after the needed slot, or if an edit has since moved its time to the needed slot.
  */
 function overtakesPredecessor(ledger: Ledger, { name, slot }: Start): boolean {
   const { clock, sketches } = ledger;
@@ -92,18 +98,33 @@ function overtakesPredecessor(ledger: Ledger, { name, slot }: Start): boolean {
     ({ ended }) => ended?.hasSucceeded && ended.at >= needed,
   );
   const isUnseen = (run: TrueRun): boolean => !run.exists() && (run.seenAt ?? 0) < needed;
+  let earlier = needed - clock.stepSeconds;
+  while (earlier > earliest && !matches(clock, predecessor, earlier)) earlier -= clock.stepSeconds;
+  const isAtOldTime = ({ slot: old, ended }: TrueRun): boolean =>
+    ended?.hasSucceeded &&
+    needed - old <= old - earlier &&
+    movesSince(ledger, predecessor.name, needed).length > 0;
+  if (runsOf(ledger, predecessor.name).some(isAtOldTime)) return false;
   return !successes.some((run) => (run.slot ?? run.at) >= needed || isUnseen(run));
 }
 
 /**
  * 5. A tick starts a run later than the grace period only if a slot is owed. That is a time, after the last slot that
- * a tick started, which was a slot when it passed.
+ * a tick started, which was a slot when it passed. Or a move has put the slot into the past, and it is a Plan's, or
+ * nearer to the old schedule's coming slot than to the last run.
  */
 function inventsSlot(ledger: Ledger, start: Start): boolean {
   if (start.actor !== 'tick' || !isLate(start)) return false;
   const ofTicks = runsOf(ledger, start.name).filter(({ actor }) => actor === 'tick');
   const last = Math.max(...ofTicks.map(({ slot }) => slot));
-  return !ledger.passed.get(start.name).some((slot) => slot > last);
+  if (ledger.passed.get(start.name).some((slot) => slot > last)) return false;
+  const { clock } = ledger;
+  return !movesSince(ledger, start.name, start.slot).some(({ at, before }) => {
+    if (before.type === 'plan' || ofTicks.length === 0) return true;
+    for (let coming = start.slot; coming < 2 * start.slot - last; coming += clock.stepSeconds)
+      if (coming > at && isSlot(clock, before, coming)) return true;
+    return false;
+  });
 }
 
 /**
