@@ -1,20 +1,21 @@
 /** Maps a follower's slot to the slot of its predecessor that it needs. */
 
 import { lastHandledSlot } from '#core/decide/due-after-move.ts';
-import { isMovedAway } from '#core/slot/moved-slot.ts';
+import { exclusionAt } from '#core/slot/calendar/excluded-time.ts';
+import { isSlotOrDropped } from '#core/slot/moved-slot.ts';
 import { latestAtOrBefore } from '#core/slot/search.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { ScheduleRuns } from './predecessor.ts';
 
 /**
- * The last run, if an edit has moved its time to this slot, which no tick starts. If `extract` moves from 03:00 to 03:30
+ * The last run, if an edit has moved its time to this slot, which no tick starts, or which is excluded. If `extract` moves from 03:00 to 03:30
  * after its run, that run takes the place of today's 03:30. It does not if it is nearer to the slot before.
  */
 function runAtOldTime({ schedule, timing, slots }: ScheduleRuns, slot: Instant): Instant | undefined {
   const last = lastHandledSlot(schedule);
   const isSkipped =
-    last !== undefined && last < slot && slot <= timing.basesAfter && schedule.pin === undefined;
-  if (!isSkipped || !isMovedAway(timing, last)) return undefined;
+    slot <= timing.basesAfter ? schedule.pin === undefined : exclusionAt(timing, slot) !== undefined;
+  if (last === undefined || last >= slot || !isSkipped || isSlotOrDropped(timing, last)) return undefined;
   const before = latestAtOrBefore(slots, instant(slot - 1), instant(2 * last - slot));
   return before === undefined ? last : undefined;
 }

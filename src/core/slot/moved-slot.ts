@@ -7,9 +7,14 @@ import { isSlotOf } from './due-window.ts';
 import { firstAfter } from './search.ts';
 import { linesOf, type Timing, withoutLowerBound } from './timing.ts';
 
+/** Whether the time is a slot, or would be one without an exclusion. */
+export function isSlotOrDropped(timing: Timing, at: Instant): boolean {
+  return isSlotOf(withoutLowerBound(withDroppedSlots(timing)), at);
+}
+
 /** Whether the timing has moved away from a slot of another timing. An exclusion drops a slot, and does not move it. */
 export function isMovedAway(timing: Timing, slot: Instant): boolean {
-  if (isSlotOf(withoutLowerBound(withDroppedSlots(timing)), slot)) return false;
+  if (isSlotOrDropped(timing, slot)) return false;
   const exclusion = exclusionAt(timing, slot);
   // Only a business day moves around a holiday.
   return exclusion === undefined || (exclusion.kind === 'holiday' && linesOf(timing).some(hasBusinessDay));

@@ -95,6 +95,11 @@ test.each([
   ['has an interval', { cron: '@every 2h' }, '10 03:00'],
   ['has no slots', { cron: '0 0 30 2 *' }, '10 04:00'],
   ['was moved after its run', { cron: '30 3 * * *', ...recorded('11 03:00') }, '10 03:00'],
+  [
+    'was moved after its run, and the second run excluded',
+    { cron: '30 3 * * *', annotations: { except: '2027-03-10T00:00..2027-03-10' } },
+    '10 03:00',
+  ],
   ['was moved before its run', { cron: '30 3 * * *', last: '09 09:00', ...recorded('10 09:00') }, '10 03:30'],
   [
     'was moved long after its run',
