@@ -4,7 +4,7 @@ import { announceNotices, assertCanWait, type WaitOptions } from '#app/health/st
 import { withStoredHistory } from '#app/session/history/command-history.ts';
 import type { Call, Loaded } from '#app/session/load/session.ts';
 import { toInstant } from '#app/session/options.ts';
-import { invalidOptions, notice, type UseCaseResult } from '#app/session/result.ts';
+import { invalidOptions, notice, parseOption, type UseCaseResult } from '#app/session/result.ts';
 import { type ObjectRef, parseScheduleRef } from '#app/tick/select/object-ref.ts';
 import type { Evaluation } from '#app/tick/tick.ts';
 import { withEvaluation } from '#app/tick/with-evaluation.ts';
@@ -17,7 +17,8 @@ import type { Backfill } from '#core/manual/backfill.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import type { Zone } from '#core/time/zone.ts';
+import { readRangeEnd, readTime } from '#core/time/written-time.ts';
+import { openZone, type Zone } from '#core/time/zone.ts';
 import type { ScheduleHistory } from '#health/history/records.ts';
 import { type BackfillSlot, backfillSlots, succeededRunsOf } from '#health/past/backfill-slots.ts';
 import { backfillInOrder } from './backfill-in-order.ts';
@@ -36,8 +37,9 @@ const DEFAULT_MAX_CREATES = 10;
 /** The range includes both ends, and stops at the current time. */
 export type BackfillOptions = RunOptions &
   WaitOptions & {
-    readonly from: Date;
-    readonly to?: Date | undefined;
+    /** A text such as `2026-11-29` is that whole day in the schedule's zone. */
+    readonly from: Date | string;
+    readonly to?: Date | string | undefined;
     /** Starts runs although an exclusion covers the present. `despiteRunning` includes this. */
     readonly despiteExclusion?: boolean | undefined;
     /** Also runs the slots that have succeeded, if their runs are gone. */
@@ -83,10 +85,17 @@ interface Subject {
   readonly historyProblem: string | undefined;
 }
 
-function rangeOf({ now, settings }: Loaded, options: BackfillOptions): Omit<Range, 'succeededRuns'> {
+function rangeOf(
+  { now, settings }: Loaded,
+  options: BackfillOptions,
+  entry: Entry,
+): Omit<Range, 'succeededRuns'> {
   const { despiteRunning = false, despiteExclusion = false } = options;
-  const from = toInstant(options.from);
-  const to = options.to && toInstant(options.to);
+  const zone = timingOf(entry.decision)?.zone ?? openZone('UTC');
+  const read = (name: string, time: Date | string, ofText: typeof readRangeEnd): Instant =>
+    typeof time === 'string' ? parseOption(`\`${name}\``, () => ofText(time, zone)) : toInstant(time);
+  const from = read('from', options.from, readTime);
+  const to = options.to === undefined ? undefined : read('to', options.to, readRangeEnd);
   if (to !== undefined && to < from) throw invalidOptions('`to` must not be before `from`');
   if (from > now)
     throw invalidOptions(`\`from\` must not be in the future (the current time is ${formatInstant(now)})`);
@@ -101,8 +110,8 @@ export async function backfill(call: Call<BackfillOptions>, name: string): Promi
   const ref = parseScheduleRef(call.ports, name);
   return withEvaluation({ ...call, names: [name], startsRuns: true }, async (evaluation) => {
     const { waitSeconds, maxCreates, repeat } = call.options;
-    const bounds = rangeOf(evaluation, call.options);
     const subject = await readSubject(evaluation, ref);
+    const bounds = rangeOf(evaluation, call.options, subject.entry);
     const succeededRuns = (slot: Instant): number =>
       repeat ? 0 : succeededRunsOf(subject.entry, subject.history, slot);
     const range = { ...bounds, succeededRuns };

@@ -49,13 +49,10 @@ export function readPastTime(text: string): GivenTime {
   return new GivenTime(text, (now) => instant(ahead ? now() + seconds : now() - seconds));
 }
 
-/** A date includes its day, as far as that has passed. */
+/** A date includes its day. */
 export function readPastRangeEnd(text: string): GivenTime {
   const time = readPastTime(text);
-  if (!looksLikeDate(text)) return time;
-  return new GivenTime(text, (now, zone) =>
-    instant(Math.max(time.resolve(now, zone), Math.min(readRangeEnd(text, zone), now()))),
-  );
+  return looksLikeDate(text) ? new GivenTime(text, (_now, zone) => readRangeEnd(text, zone)) : time;
 }
 
 /** For a time that is as likely to be in the future as in the past. */

@@ -3,23 +3,28 @@ import { DEFAULT_WAIT } from '#cli/args/argv.ts';
 import { budgetFlags, optionalFlag, switchFlag, waitFlag, writeFlags } from '#cli/args/flags.ts';
 import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf, toDate, withDefaultState } from '#cli/args/options.ts';
-import { readPastRangeEnd, readPastTime } from '#cli/args/times.ts';
+import { type GivenTime, readPastRangeEnd, readPastTime } from '#cli/args/times.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import { presentResult } from '#cli/output/present.ts';
 import { backfillResultText, continuationText } from '#cli/output/schedules/backfill-text.ts';
+import { isPlainDate } from '#core/time/written-time.ts';
+
+/** Leaves a plain date as text, because only the schedule has its zone. */
+function orDay(read: (text: string) => GivenTime): (text: string) => GivenTime | string {
+  return (text) => {
+    const time = read(text);
+    return isPlainDate(text) ? text : time;
+  };
+}
 
 const FLAGS = {
   from: {
     kind: 'parsed',
-    parse: readPastTime,
+    parse: orDay(readPastTime),
     placeholder: 'TIME',
     brief: 'Start of the range, inclusive, such as 2026-11-29 or 2h',
   },
-  to: optionalFlag(
-    readPastRangeEnd,
-    'TIME',
-    'End of the range, inclusive; a date includes its day (default: now)',
-  ),
+  to: optionalFlag(orDay(readPastRangeEnd), 'TIME', 'End of the range, inclusive (default: now)'),
   'max-creates': {
     ...budgetFlags['max-creates'],
     brief: 'Maximum runs to create, oldest slots first (default: 10, or no limit with --wait)',
@@ -43,7 +48,7 @@ of their slots, so an existing run is never duplicated. A slot whose run is gone
 history or the status shows its success. If runs are left, continue with the command that is printed.
 
 Slots follow the current cron expression, regardless of the schedule's creation time, deadline or past
-suspensions. The schedule's status is not changed.
+suspensions. The schedule's status is not changed. A plain date is a whole day in the schedule's zone.
 
 If concurrencyPolicy is Forbid or Replace, each call starts one slot, and only if no run is unfinished.
 Nothing starts during an exclusion, or before a due member of the schedule's concurrency group.
@@ -69,8 +74,8 @@ With -f, runs are written to the state directory (default: ./.minutehand).`,
   run({ from, to, ...given }, io, args) {
     const flags = withDefaultState(given);
     const options = {
-      from: new Date(from * 1000),
-      to: toDate(to),
+      from: typeof from === 'string' ? from : new Date(from * 1000),
+      to: typeof to === 'string' ? to : toDate(to),
       repeat: flags.repeat,
       despiteRunning: flags['despite-running'],
       despiteExclusion: flags['despite-exclusion'],

@@ -80,6 +80,12 @@ export function readTime(text: string, zone?: Zone, examples = TIME_EXAMPLES): I
   return offset !== undefined || clockZone === undefined ? exact : inZone(wallClock, clockZone);
 }
 
+/** Whether the text is a date without a time of day, an offset or a zone. */
+export function isPlainDate(text: string): boolean {
+  const { date, clock, offset, zoneName } = dateParts(text) ?? {};
+  return date !== undefined && (clock ?? offset ?? zoneName) === undefined;
+}
+
 /** Like `readTime`, but a date without a time of day stands for its last second. */
 export function readRangeEnd(text: string, zone: Zone): Instant {
   const start = readTime(text, zone);

@@ -316,14 +316,14 @@ test('if a muted load waits for an unreadable Plan, report is overdue after six 
 });
 
 test.each([
-  ['failed', '--from 2027-03-09 --to 2027-03-10 --repeat', 0, ['load']],
+  ['failed', '--from 2027-03-09 --to 2027-03-09 --repeat', 0, ['load']],
   ['failed', '--from 2027-03-10', 3, []],
   ['failed', '--from 2027-03-09', 3, []],
   ['failed', '--from 2027-03-10 --despite-exclusion', 3, []],
   ['failed', '--from 2027-03-10 --despite-running', 0, ['load']],
   ['after-a-failed-backup', '--from 2027-03-10', 3, []],
   ['missing-predecessor', '--from 2027-03-09', 3, []],
-  ['succeeded', '--from 2027-03-08 --to 2027-03-10 --repeat', 0, ['load', 'load']],
+  ['succeeded', '--from 2027-03-08 --to 2027-03-09 --repeat', 0, ['load', 'load']],
 ])('in the situation %s, backfill %s exits with %i, and starts %j', async (name, flags, code, runs) => {
   const store = sketchedStore(situation(name));
   const result = await commandAt(store, '10 04:00', `backfill cronjob/load -n shop ${flags}`);

@@ -249,7 +249,7 @@ describe('simulate', () => {
     [['--duration', 'pod=3m'], /"pod" is not a schedule kind/],
     [['--tick-offset', '75s'], /--tick-offset/],
     [['--from', 'tomorrow'], /--from cannot be used with -f/],
-    [['--from', '2026-06-31'], /--from: "2026-06-31" is not a time/],
+    [['--from', '2026-06-31'], /--from: "2026-06-31" has a day that does not exist/],
     [['--now', FROM], /--now cannot be used with a time in --from/],
   ])('rejects %j and names the problem', async (argv, message) => {
     const { code, stderr } = await simulate([policy('night', NEW)], ...argv);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { readAnyTime, readPastRangeEnd, readPastTime, resolveTimes } from '#cli/args/times.ts';
+import { cronJob, list } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
@@ -83,10 +84,23 @@ test.each([
   ['2027-03-08 -03:00', 'UTC', '2027-03-09T02:59:59Z'],
   ['2026-04-04 America/Santiago', 'UTC', '2026-04-05T03:59:59Z'],
   ['2027-03-08 00:00', 'UTC', '2027-03-08T00:00:00Z'],
-  ['2027-03-10', 'UTC', NOW],
-  ['2027-03-11', 'UTC', '2027-03-11T00:00:00Z'],
   ['2h', 'UTC', '2027-03-10T14:00:00Z'],
 ])('a range that ends with %s in %s ends at %s', (text, timezone, expected) => {
   const { flags } = resolveTimes({ to: readPastRangeEnd(text), timezone }, () => Date.parse(NOW));
   expect(flags['to']).toBe(Date.parse(expected) / 1000);
+});
+
+test.each([
+  ['2027-03-01', '2027-03-03', ['02-28', '03-01', '03-02']],
+  ['2027-03-03', '2027-03-03', ['03-02']],
+  ['2027-03-10', '2027-03-10', ['03-09']],
+  ['2027-03-01 UTC', '2027-03-02 UTC', ['03-01', '03-02']],
+])('backfill from %s to %s has the days of a job at 00:30 in Berlin', async (from, to, days) => {
+  const job = cronJob('report', { spec: { schedule: '30 0 * * *', timeZone: 'Europe/Berlin' } });
+  const cwd = await temporaryFolder({ 'job.json': list(job) });
+  const line = `backfill cj/report -f job.json --dry-run=client -o json --now ${NOW}`.split(' ');
+  const { stdout } = await runMinutehand([...line, '--from', from, '--to', to], { cwd });
+  expect(JSON.parse(stdout).slotDetails.map(({ slot }) => slot)).toEqual(
+    days.map((day) => `2027-${day}T23:30:00Z`),
+  );
 });
