@@ -8,6 +8,8 @@ import type { Json, JsonObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 
 const LEFT_OUT = '(left out)';
+/** Such as the command line that kubectl records, and the commands of Vault's injector. */
+const ANNOTATED_COMMAND = /\/.*(change-cause|command)/;
 
 /** Keeps the type and an empty text, because they decide whether a template is valid. */
 function blank(value: Json): Json {
@@ -21,7 +23,12 @@ function blank(value: Json): Json {
 
 function isInput(key: string, holder: JsonObject): boolean {
   if (key === 'env') return !Array.isArray(holder[key]) || !holder[key].every(isObject);
-  return key === 'args' || key === 'command' || (key === 'value' && 'name' in holder);
+  return (
+    ANNOTATED_COMMAND.test(key) ||
+    key === 'args' ||
+    key === 'command' ||
+    (key === 'value' && 'name' in holder)
+  );
 }
 
 /** A deployment tool may keep a copy of the whole object in an annotation, as kapp does. */

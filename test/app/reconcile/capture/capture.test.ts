@@ -227,6 +227,8 @@ describe('secrets in a capture', () => {
     withPod({ ...pod, containers: [{ name: 'main', image: 'a:1', ...fields }] });
   const copies = {
     'kubectl.kubernetes.io/last-applied-configuration': JSON.stringify(withPod(pod)),
+    'kubernetes.io/change-cause': 'kubectl set env cronjob/mail DB_PW=canary5 --record',
+    'vault.hashicorp.com/agent-inject-command-db': 'sqlcmd -P canary6',
     'kapp.k14s.io/original': JSON.stringify(withPod(pod)),
   };
   const managed = { template: { spec: pod }, managedBy: 'minutehand.dev/job' };
@@ -238,13 +240,18 @@ describe('secrets in a capture', () => {
     ['a value that is a number', withContainer({ env: [{ name: 'PIN', value: 424242 }] })],
     ['a command that is one string', withContainer({ command: 'login canary' })],
     ['variables that are a mapping', withContainer({ env: { DB_PW: 'canary' } })],
-    ['variables that are strings', withContainer({ env: ['DB_PW=canary'] })],
   ])('the variables and commands of %s are left out, and the capture replays', async (_, object) => {
     const cwd = await temporaryFolder({ 'in/a.json': list(object) });
     const { code, stdout, stderr } = await runMinutehand(['capture', ...SOURCE], { cwd });
     expect(stdout).toContain('a:1');
     expect(stdout).not.toMatch(/canary|424242|sqlcmd|login/);
     expect([code, stderr]).toEqual([0, expect.not.stringContaining('warning')]);
+  });
+
+  test('variables that are strings are left out, although their error then differs', async () => {
+    const cwd = await temporaryFolder({ 'in/a.json': list(withContainer({ env: ['DB_PW=canary'] })) });
+    const { code, stdout } = await runMinutehand(['capture', ...SOURCE], { cwd });
+    expect([code, stdout.includes('a:1'), stdout.includes('canary')]).toEqual([3, true, false]);
   });
 
   test('cause a warning and exit 3 if masking them changes the plan', async () => {
