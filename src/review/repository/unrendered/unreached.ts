@@ -18,6 +18,7 @@ import {
   chartOf,
   filesBelow,
   isTestData,
+  isWithin,
   joinPaths,
 } from '#review/repository/files/checkout.ts';
 import { exportsIn } from '#review/repository/files/exports.ts';
@@ -107,7 +108,18 @@ function isCommentedOut(file: string, used: ReadonlySet<string>, { checkout }: W
   return lines.length > 0 && lines.every((line) => /^\s*#[\s#]*-\s/.test(line));
 }
 
+function leadsTo(link: string, path: string, checkout: Checkout): boolean {
+  try {
+    return isWithin(checkout.resolve('.', link), path);
+  } catch {
+    return false;
+  }
+}
+
 function adviceFor(path: string, checkout: Checkout): string {
+  const link = checkout.files.find((one) => checkout.isLink(one) && leadsTo(one, path, checkout));
+  if (link !== undefined)
+    return `Flux leaves out the symbolic link ${link}, so list its target in a kustomization`;
   const isManifest = checkout.text(path).includes('apiVersion') || isKustomizationFile(path);
   const advice = isManifest
     ? 'list it in a kustomization or Application, or pass --entry'
