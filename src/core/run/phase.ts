@@ -44,7 +44,11 @@ export interface Run {
   /** A warning that the run reported although it succeeded. */
   readonly warning?: string | undefined;
   /** What the run history knows. With `isGone`, the run was deleted or not read, and has no real object. */
-  readonly recorded?: { readonly cause: string | undefined; readonly isGone: boolean };
+  readonly recorded?: {
+    readonly cause: string | undefined;
+    readonly isGone: boolean;
+    readonly hasFailed?: boolean;
+  };
   /** The end of its failed container's log, from the run history. */
   readonly recordedLog?: LogTail | undefined;
   readonly slot?: Instant;

@@ -66,10 +66,10 @@ export function withRecordedRuns(live: readonly Run[], series: SeriesHistory | u
   });
   const byKey = new Map(singles.map((record) => [keyOfRecord(record), record]));
   const explained = live.map((run): Run => {
-    const { cause, logTail } = byKey.get(keyOfRun(run)) ?? {};
+    const { cause, logTail, outcome } = byKey.get(keyOfRun(run)) ?? {};
     const withLog = logTail === undefined ? run : { ...run, recordedLog: logTail };
     if (cause === undefined || run.phase !== 'failed') return withLog;
-    return { ...withLog, recorded: { cause, isGone: false } };
+    return { ...withLog, recorded: { cause, isGone: false, hasFailed: outcome === 'failed' } };
   });
   return [...explained, ...gone.map(standIn)];
 }

@@ -14,8 +14,7 @@ export function recordedFailure(
   { recorded, recordedLog }: Run,
   evidence: Evidence,
 ): CauseAndLogs | undefined {
-  if (!evidence.trustsHistory || recorded?.isGone !== false || recorded.cause?.includes('…'))
-    return undefined;
+  if (!evidence.trustsHistory || !recorded?.hasFailed || recorded.cause?.includes('…')) return undefined;
   const cause = parseCause(recorded.cause);
   const lacksLog = evidence.logTail !== undefined && recordedLog === undefined;
   const mayLearnMore = !hasNote(cause) && (lacksLog || namesOnlyLimits(cause));

@@ -113,6 +113,7 @@ describe('the RBAC roles', () => {
       'get storage.k8s.io/storageclasses',
       'get velero.io/volumesnapshotlocations',
       'list /limitranges',
+      'list /namespaces',
       'list /nodes',
       'list /resourcequotas',
       'list networking.k8s.io/networkpolicies',
