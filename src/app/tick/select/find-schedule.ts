@@ -145,7 +145,11 @@ export function kindsFor(loaded: Loaded, ref: ObjectRef | undefined): EvaluateOp
 }
 
 /** Slots and health depend on schedules and runs alone, not on drivers, events, retention or budgets. */
-export function scheduleOnlyTickOptions({ settings }: Loaded): Pick<TickRequest, 'drivers' | 'settings'> {
-  const { maxCreates: _creates, maxCreatesPerLane: _lanes, maxDeletes: _deletes, ...rest } = settings;
-  return { drivers: [], settings: { ...rest, events: 'off', retention: {} } };
+export function scheduleOnlyTickOptions({
+  settings,
+  installation,
+}: Loaded): Pick<TickRequest, 'drivers' | 'settings' | 'mayHaveBudget'> {
+  const { maxCreates, maxCreatesPerLane, maxDeletes: _deletes, ...rest } = settings;
+  const mayHaveBudget = (maxCreates ?? maxCreatesPerLane) !== undefined || installation.state === 'several';
+  return { drivers: [], settings: { ...rest, events: 'off', retention: {} }, mayHaveBudget };
 }
