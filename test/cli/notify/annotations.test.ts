@@ -40,7 +40,7 @@ test.each([
   ['mute', 'in 2d', 'so the schedule is not muted'],
   ['mute', '2026-02-30', 'so the schedule is not muted'],
   ['alert-after', 'soon', 'so it has no effect'],
-  ['max-duration', '45', 'so it means 45 seconds'],
+  ['max-duration', '45', 'has no unit, so it has no effect'],
   ['muted', 'true', 'did you mean minutehand.dev/mute?'],
   ['notes', 'text', 'did you mean minutehand.dev/note?'],
 ])('validate and status warn about the annotation %s: %j', async (name, value, warning) => {
