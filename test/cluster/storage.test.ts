@@ -69,7 +69,8 @@ async function plantPostgres(namespace: string, cluster: Manifest, status: objec
 }
 
 async function plantOutages(): Promise<void> {
-  await plant('velero', velero({ includedNamespaces: ['none'] }), { lastBackup: STARTED });
+  await plant('shop', claim({ name: 'uploads' }), BOUND);
+  await plant('velero', velero({ includedNamespaces: ['shop'] }), { lastBackup: STARTED });
   const labels = { 'velero.io/schedule-name': 'all' };
   const done = { phase: 'Completed', startTimestamp: STARTED, completionTimestamp: ENDED };
   await plant('velero', manifest('velero.io/v1', 'Backup', 'last', {}, { labels }), done);
@@ -208,6 +209,7 @@ describeOnServer('storage and records of backups', () => {
     }
     for (const namespace of [
       'velero',
+      'shop',
       'emptied',
       'archiving',
       'store',
@@ -242,6 +244,7 @@ describeOnServer('storage and records of backups', () => {
       'kopiur/added': expect.stringContaining('did not include'),
       'volsync/added': expect.stringContaining('spec.sourcePVC may have changed'),
       'archiving/pg': expect.stringContaining('cannot archive its WAL'),
+      'shop/uploads': expect.stringContaining('Schedule velero/all'),
     });
     expect(unread(stderr)).toEqual([]);
     expect(stderr).toMatch(/could not be read:\s+Secret\n/);
@@ -267,7 +270,9 @@ describeOnServer('storage and records of backups', () => {
   test("with the released roles, coverage relies on the schedule's success and names the lists that it cannot read", async () => {
     const { code, rows, stderr } = await coverage('released-reader');
     expect([code, rows['k8up/added']], stderr).toEqual([0, 'a backup selects it']);
-    expect(unread(stderr)).toEqual([...NEW_LISTS, 'k8up.io/Snapshot'].sort());
+    // No claim depends on Longhorn's schedule.
+    const needed = NEW_LISTS.filter((list) => !list.startsWith('longhorn.io/'));
+    expect(unread(stderr)).toEqual([...needed, 'k8up.io/Snapshot'].sort());
   });
 
   test("with the released chart's roles, a tick with health succeeds and names the lists that it cannot read", async () => {
