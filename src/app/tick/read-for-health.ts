@@ -55,8 +55,8 @@ export interface HealthRequest {
   readonly settings: Settings;
   /** The kinds whose health is wanted, if the others are read only because these may wait for them. */
   readonly shownKinds?: readonly ScheduleKind[];
-  /** Under a create budget, the runs of all schedules show whether a due slot only waits for its turn. */
-  readonly mayHaveBudget?: boolean;
+  /** Also reads the runs that the selected schedules do not wait for. */
+  readonly readsAllRuns?: boolean;
   readonly selection: Selection;
   /** Default: all schedules. */
   readonly shard?: Shard | undefined;
@@ -77,13 +77,13 @@ type RunsRequest = KindRequest & { readonly history: StoredHistory };
  * namespaces, the kind's lists are limited to these.
  */
 function wantedSchedules(request: HealthRequest, observed: Observed): ReadonlyMap<ScheduleKind, ListOptions> {
-  const { kinds, shownKinds = kinds, selection, afterTick, mayHaveBudget } = request;
+  const { kinds, shownKinds = kinds, selection, afterTick, readsAllRuns } = request;
   const isShown = (one: KubeObject): boolean =>
     isSelected(one, selection) && shownKinds.some(({ resource }) => isOfType(one, resource));
   const entries = kinds.flatMap((kind) => {
     const all = objectsOf(observed, kind.resource).map(({ object }) => object);
     const own =
-      afterTick || mayHaveBudget || all.every(isShown)
+      afterTick || readsAllRuns || all.every(isShown)
         ? all
         : schedulesWithAwaited({ ...request, kind, observed }, isShown);
     const namespaces = [...new Set(own.map(namespaceOf))].sort();

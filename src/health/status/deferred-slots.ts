@@ -76,12 +76,16 @@ function isReachable(
   );
 }
 
+/** The runs that another controller starts use no budget. */
+export function mayBeDeferred({ decision, isLeftToOthers }: Entry): boolean {
+  if (isLeftToOthers !== undefined) return false;
+  return decision.state === 'fire' || decision.state === 'deferred' || awaitsTurn(decision);
+}
+
 /** Returns undefined unless a budget has gone to other runs since the slot became due. */
 export function findDeferral(entry: Entry, due: Instant, context: HealthContext): Deferral | undefined {
   const { observed, now, tolerance, budgets: { maxCreates, maxCreatesPerLane } = {} } = context;
-  if ((maxCreates ?? maxCreatesPerLane) === undefined) return undefined;
-  const { decision } = entry;
-  if (decision.state !== 'fire' && decision.state !== 'deferred' && !awaitsTurn(decision)) return undefined;
+  if ((maxCreates ?? maxCreatesPerLane) === undefined || !mayBeDeferred(entry)) return undefined;
   const runs = createdRuns.getOrInsertComputed(observed, () => readCreatedRuns(observed));
   const limits = Object.entries({ maxCreates, maxCreatesPerLane }).filter(
     ([, value]) => value !== undefined && isReachable(value, entry, runs, due, observed),
