@@ -38,6 +38,19 @@ test.each([
   expect((await listsOf(line, [...SITE, FOLLOWER]))('backups')).toEqual(namespaces);
 });
 
+test.each([
+  ['0 3 29 2 *', ['shop']],
+  ['0 3 * * *', ['shop', '*']],
+])('under a budget, status cronjob with Plans at %s lists the Backups of %j', async (cron, namespaces) => {
+  const site = [
+    ...installation({ jobDriver: 'manage', budgets: { maxCreates: 200 } }),
+    ...DUMP_CLASS,
+    ...['shop', 'wiki'].flatMap((namespace) => plannedDatabase(namespace, cron)),
+    { ...FOLLOWER, spec: { ...FOLLOWER.spec, schedule: cron } },
+  ];
+  expect((await listsOf('status cronjob', site))('backups')).toEqual(namespaces);
+});
+
 test('coverage reads the runs only of a schedule that backs up data', async () => {
   const metadata = {
     namespace: 'wiki',
@@ -59,4 +72,18 @@ test.each([
     'head.json': list(...head),
   });
   expect([lists('plans'), lists('backupjobs')]).toEqual([['*'], namespaces]);
+});
+
+test('diff of one CronJob gives the same result as if it had compared every namespace', async () => {
+  const invalid = report('blog', {}, { schedule: '61 3 * * *' });
+  const documentOf = async (...head: object[]) => {
+    const files = { 'head.json': list(...head) };
+    const objects = [...SITE, report('shop'), invalid];
+    const { stdout } = await runOnFakeCluster('diff -f head.json --base cluster -o json', objects, { files });
+    return JSON.parse(stdout);
+  };
+  const edited = report('shop', {}, { schedule: '0 3,15 * * *' });
+  const narrow = await documentOf(edited);
+  expect(narrow.totals).toMatchObject({ changed: 1, removed: 0, unchanged: 5, firingsAdded: 7 });
+  expect(narrow).toEqual(await documentOf(edited, DUMP_CLASS[1]));
 });

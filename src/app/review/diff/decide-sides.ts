@@ -16,6 +16,7 @@ import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
 import type { ComparedSide } from '#review/diff/compare/lookup.ts';
 import { type AssumedState, assumeLatestSlotsRan } from '#review/diff/compare/state/assume-settled.ts';
+import { withUnaffected } from './affected-namespaces.ts';
 import { configurationsOf } from './compared-configurations.ts';
 import { idOf, overlayLive, withAssumedStatus } from './live-state.ts';
 import { isSideComplete, type SideInput, sideName, stripRevisionFromMessages } from './side.ts';
@@ -87,6 +88,7 @@ async function decide(
   manifests: readonly SourcedObject[],
   { input, request }: ConfiguredSide,
   live: Observed | undefined,
+  namespaces?: readonly string[],
 ): Promise<Tick> {
   const { ports, read, now, state, selection } = request;
   const { paths: sources, complete, unusable } = input;
@@ -121,6 +123,9 @@ async function decide(
       forecasts: read.forecastKinds,
       selection,
       now,
+      ...(namespaces && {
+        skip: () => ({ has: ({ metadata }) => !namespaces.includes(metadata.namespace ?? '') }),
+      }),
     });
   } finally {
     await store.close();
@@ -159,6 +164,7 @@ async function overLive(
   base: ConfiguredSide,
   head: ConfiguredSide,
   observed: Observed,
+  affected: readonly string[] | undefined,
 ): Promise<DecidedSides> {
   const { request } = head;
   const live = new Map(allObjects(observed).map((source) => [idOf(source), source]));
@@ -177,7 +183,8 @@ async function overLive(
     head: overlayLive(head.input.objects, live, mode, (source) => !isGone(source)),
   };
   const before = await decide(merged.base, base, observed);
-  const after = await decide(merged.head, head, observed);
+  const changed = await decide(merged.head, head, observed, affected);
+  const after = affected ? withUnaffected(changed, before, affected) : changed;
   const isCompared = (source: SourcedObject): boolean => inHead.has(idOf(source)) || isGone(source);
   const old = isCluster ? merged.base.filter(isCompared) : base.input.objects;
   const fresh = isCluster ? merged.head.filter(isCompared) : head.input.objects;
@@ -199,10 +206,11 @@ export async function decideTickForEachSide(
   base: ConfiguredSide,
   head: ConfiguredSide,
   live: Observed | undefined,
+  affected: readonly string[] | undefined,
 ): Promise<DecidedSides> {
   const { request } = head;
   const offline = request.state === undefined ? withoutStatuses : overManifests;
-  const sides = await (live === undefined ? offline(base, head) : overLive(base, head, live));
+  const sides = await (live === undefined ? offline(base, head) : overLive(base, head, live, affected));
   const unreadable = sides[2].find(isUnreadable);
   if (unreadable === undefined) return sides;
   if (request.state !== undefined) throw diagnosticError('InvalidOptions', unreadable.diagnostics);

@@ -215,7 +215,7 @@ async function decideTarget(
   const live = await shared.readLive(affected);
   const inputs = configureSides(...manifests, shared, live?.installation);
   const { request } = inputs[1];
-  const [decidedBase, decidedHead, ticks] = await decideTickForEachSide(...inputs, live?.observed);
+  const [decidedBase, decidedHead, ticks] = await decideTickForEachSide(...inputs, live?.observed, affected);
   // The rules for updates do not apply to an object that is deleted first.
   const touched = addedOrChangedObjects(decidedBase, decidedHead, request).map((one) =>
     merge?.outcomes.get(idOf(one.source))?.deletion?.isCertain ? { ...one, old: undefined } : one,

@@ -160,7 +160,10 @@ function compareTarget(sides: TargetSides, input: CompareInput) {
       .filter((one) => !(hidesVersionBumps && isVersionBump(one)))
       .map((one) => (target === undefined ? one : { ...one, target }));
   const ids = [...new Set([...context.before.sides.keys(), ...context.after.sides.keys()])].sort(compareText);
-  const compared = ids.flatMap((id) => compareSchedule(id, context) ?? []);
+  // The sides share the decision of a schedule that the change cannot reach.
+  const compared = ids
+    .filter((id) => context.before.sides.get(id)?.changes !== context.after.sides.get(id)?.changes)
+    .flatMap((id) => compareSchedule(id, context) ?? []);
   const seen = listed(withRenames(compared, context));
   const starts = (own: Lookup, other: Lookup): StartTotals =>
     totalStarts(sidesOf(own, other), context.firingsOf, window);
