@@ -41,7 +41,7 @@ import { waitsSection } from './waits.section.ts';
  * to the history sections. All three apply to backups, --rounds to the repository sections, and --size to repository-helm.
  * --rows selects rows of network, and --rounds is the number of its idle ticks and status runs.
  * In commands, --rows selects commands by their first word, and --sizes A,B and --stores A,B select the inputs.
- * --baseline also measures another build. docs/development/benchmarks.md says in which sections.
+ * --baseline also measures another build. CONTRIBUTING.md says in which sections.
  */
 
 const { values, positionals } = parseArgs({
@@ -109,7 +109,8 @@ const SECTIONS: readonly Section[] = [
   postgresRestoreSection(size, rounds, baseline),
   postgresPodsSection(size),
   mariadbSection(size, rounds, baseline),
-  largeMariadbSection(size, baseline),
+  largeMariadbSection('mariadb-large', 1, size, baseline),
+  largeMariadbSection('mariadb-four-tables', 4, size, baseline),
   mongodbSection(size, rounds, baseline),
   talliesSection(rounds, baseline),
   ...filesSections(size, rounds),

@@ -12,9 +12,9 @@ const TABLES = 4;
 /** Each table has about 50 MB with its indexes. */
 export const ROWS = 150_000;
 
-export async function fillMariadb(server: Server, rows: number): Promise<void> {
+export async function fillMariadb(server: Server, rows: number, tables = TABLES): Promise<void> {
   await server.sql('CREATE DATABASE shop');
-  for (let table = 0; table < TABLES; table++)
+  for (let table = 0; table < tables; table++)
     await server.sql(
       `CREATE TABLE t${table} (id int PRIMARY KEY, at datetime, customer int, amount decimal(12, 2), code char(32), note text);
        INSERT INTO t${table} SELECT seq, now() - INTERVAL seq SECOND, seq % 1000, seq * 1.37, md5(seq), repeat(md5(seq % 5000), 4)

@@ -10,8 +10,8 @@ import { compareInTurns, elapsed } from './turns.ts';
 
 const DUMP = 'mariadb-dump "$@" --single-transaction --databases shop | gzip >"$0"';
 const LOAD = 'gunzip <"$0" | mariadb "$@"';
-/** With their keys, the four tables then have about 1.5 GB. */
-const LARGE_ROWS = 1_200_000;
+/** With their keys, these have about 1.5 GB. */
+const LARGE_ROWS = 4_800_000;
 const DEFAULT_POOL_MEBIBYTES = 128;
 /** Turns the waits for the disk back on, which the servers of the tests skip. */
 const DEFAULT_WRITES = [
@@ -49,13 +49,15 @@ async function measure(
 }
 
 interface World {
+  /** In each table. */
   readonly rows: number;
+  readonly tables?: number;
   readonly options?: string[];
 }
 
 function sectionOn(
   name: string,
-  { rows, options }: World,
+  { rows, tables, options }: World,
   take: (
     server: Server,
     root: string,
@@ -71,7 +73,7 @@ function sectionOn(
         return [];
       }
       return withMariadb(async (server, root, pid) => {
-        await fillMariadb(server, Math.ceil(rows));
+        await fillMariadb(server, Math.ceil(rows), tables);
         return take(server, root, pid, say);
       }, options);
     },
@@ -85,14 +87,19 @@ export const mariadbSection = (size: number, rounds: number, baseline: string | 
   );
 
 /** The buffer pool shrinks with the data. */
-function largeWorld(size: number): World {
+function largeWorld(size: number, tables: number): World {
   const pool = `--innodb-buffer-pool-size=${Math.ceil(DEFAULT_POOL_MEBIBYTES * size)}M`;
-  return { rows: LARGE_ROWS * size, options: [...DEFAULT_WRITES, pool] };
+  return { rows: (LARGE_ROWS * size) / tables, tables, options: [...DEFAULT_WRITES, pool] };
 }
 
 /** One restore each, on a server with default settings. Target: half of the plain tools' elapsed time. */
-export const largeMariadbSection = (size: number, baseline: string | undefined): Section =>
-  sectionOn('mariadb-large', largeWorld(size), async (server, root, pid, say) => {
+export const largeMariadbSection = (
+  name: string,
+  tables: number,
+  size: number,
+  baseline: string | undefined,
+): Section =>
+  sectionOn(name, largeWorld(size, tables), async (server, root, pid, say) => {
     const application = mariadbApplication(server, root);
     const strategies = await Promise.all(buildsWith(baseline).map((build) => podsOf(application, build)));
     await runPlain(server, root, DUMP);

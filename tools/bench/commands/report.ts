@@ -84,7 +84,7 @@ function costTable(heading: string, groups: Groups, extra: string, reference: Si
 function targetRow(work: string, ratio: number, most: number): readonly (readonly string[])[] {
   return Number.isNaN(ratio)
     ? []
-    : [[work, ratioText(ratio), String(most), ratio <= most ? 'yes' : '**no**']];
+    : [[work, ratioText(ratio), String(most), ratio > 0 && ratio <= most ? 'yes' : '**no**']];
 }
 
 function worstRow(work: string, groups: Groups, reference: SizeName, most: number) {
