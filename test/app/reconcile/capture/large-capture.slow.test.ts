@@ -9,8 +9,10 @@ import { NOW, SOURCE } from './captured.ts';
 /** Few, large CronJobs reach the size of a cluster with hundreds of ordinary ones and their runs. */
 function largeCronJob(name: string): ReturnType<typeof cronJob> {
   const env = [{ name: 'PGPASSWORD', value: 'hunter2' }];
-  const container = { name: 'main', image: 'a:1', env, args: ['step one two three '.repeat(10_000)] };
-  const template = { spec: { restartPolicy: 'Never', containers: [container] } };
+  const volumeMounts = [{ name: 'data', mountPath: '/step/one/two/three'.repeat(10_000) }];
+  const container = { name: 'main', image: 'a:1', env, volumeMounts };
+  const volumes = [{ name: 'data', emptyDir: {} }];
+  const template = { spec: { restartPolicy: 'Never', containers: [container], volumes } };
   return cronJob(name, { spec: { jobTemplate: { spec: { template } } } });
 }
 
