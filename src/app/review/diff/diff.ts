@@ -41,7 +41,12 @@ import { decideTickForEachSide } from './decide-sides.ts';
 import { encryptionWarnings } from './encryption-changes.ts';
 import { idOf, withDefaultNamespaces } from './live-state.ts';
 import { withNextRuns } from './next-run-changes.ts';
-import { configurationNotices, guardNotices, nothingComparedNotices } from './notices.ts';
+import {
+  configurationNotices,
+  guardNotices,
+  nothingComparedNotices,
+  unselectedManifestNotices,
+} from './notices.ts';
 import { withPlanRenameWarnings } from './renamed-plans.ts';
 import { repositorySides, type TargetSides } from './repository-sides.ts';
 import { type DiffOptions, type DiffRequest, loadDiffRequest } from './request.ts';
@@ -153,6 +158,7 @@ export async function diff(
     notices: [
       ...configurationNotices(targets.map(({ inputs }) => inputs[1])),
       ...(comparison.unresolved.length > 0 ? [] : nothingComparedNotices(request.selection, ticks)),
+      ...(baseSource.kind === 'cluster' ? unselectedManifestNotices(request.selection, head.objects) : []),
       ...guardNotices(comparison, request.guards, acknowledgements),
     ],
     comparison,

@@ -7,6 +7,7 @@ import { distinctNotices, type Notice, notice } from '#app/session/result.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { keyId, keyText } from '#core/object/key.ts';
+import type { SourcedObject } from '#core/object/object.ts';
 import type { Diff, Guard } from '#review/diff/diff.ts';
 import {
   type Acknowledgement,
@@ -37,6 +38,17 @@ export function nothingComparedNotices(selection: Selection, ticks: readonly Tic
     return emptySelectionNotices(selection, schedules, leftOut);
   const which = selection.selector === undefined ? '' : ' with these labels';
   return [notice(`neither side has a schedule${which}${unselectedCountText(leftOut)}`)];
+}
+
+/** Against a cluster, the selected namespaces can have schedules although no manifest belongs to them. */
+export function unselectedManifestNotices(
+  { namespaces }: Selection,
+  head: readonly SourcedObject[],
+): Notice[] {
+  const isLeftOut = ({ object: { metadata } }: SourcedObject): boolean =>
+    metadata.namespace !== undefined && namespaces?.includes(metadata.namespace) === false;
+  if (head.length === 0 || !head.every(isLeftOut)) return [];
+  return [notice('no manifest was compared, because none is in a selected namespace', 'warning')];
 }
 
 /** Describes an acknowledgement that matches no changed object. */

@@ -8,6 +8,7 @@ import { readPolicies } from '#app/session/load/read-policies.ts';
 import { isSelected } from '#app/session/load/select.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { predecessorsOf } from '#core/after/links.ts';
+import { decidedEntries } from '#core/forecast/entries.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import { knownTypes, typesOf } from '#core/kind/types-of.ts';
 import {
@@ -107,16 +108,27 @@ function updateErrors(touched: readonly ChangedObject[], request: DiffRequest): 
   );
 }
 
+/** The declared objects, and the schedules of the changed objects' namespaces that only the cluster has. */
+function neighbours(
+  touched: readonly ChangedObject[],
+  { sources, reconciliation }: ComparedSide,
+): readonly SourcedObject[] {
+  const namespaces = new Set(touched.map(({ source }) => source.object.metadata.namespace));
+  const live = decidedEntries(reconciliation).map(({ schedule: { object } }) => ({ object }));
+  const all = [...sources, ...live].filter(({ object }) => namespaces.has(object.metadata.namespace));
+  return distinctBy(all, idOf);
+}
+
 /** A change to one member can endanger the deadline of another, so this checks the whole group. */
 function groupWarnings(
   touched: readonly ChangedObject[],
-  { sources }: ComparedSide,
+  side: ComparedSide,
   tick: Tick,
   { now }: DiffRequest,
 ): readonly Diagnostic[] {
   const groups = new Set(touched.flatMap(({ source }) => groupIdOf(source.object) ?? []));
   if (groups.size === 0) return [];
-  const members = sources.filter(({ object }) => groups.has(groupIdOf(object) ?? ''));
+  const members = neighbours(touched, side).filter(({ object }) => groups.has(groupIdOf(object) ?? ''));
   const context = { kinds: tick.kinds, settings: tick.settings, referents: referentsOf(tick.observed), now };
   return groupDeadlineWarnings(members, context);
 }
@@ -156,7 +168,7 @@ function unchangedFollowers(
   const changed = new Set(touched.map(({ source }) => idOf(source)));
   const followsChange = ({ object }: SourcedObject): boolean =>
     predecessorsOf([object], tick).some((predecessor) => changed.has(idOf(predecessor)));
-  const ids = head.sources.filter(followsChange).map(idOf);
+  const ids = neighbours(touched, head).filter(followsChange).map(idOf);
   return new Set(ids.filter((id) => !changed.has(id)));
 }
 
@@ -171,8 +183,8 @@ export async function withValidation(
   const followers = unchangedFollowers(head, after, touched);
   const isFollower = (source: SourcedObject): boolean =>
     followers.has(idOf(source)) && isInScope(source, request);
-  const olds = [...touched.flatMap(({ old }) => old ?? []), ...base.sources.filter(isFollower)];
-  const fresh = [...touched.map(({ source }) => source), ...head.sources.filter(isFollower)];
+  const olds = [...touched.flatMap(({ old }) => old ?? []), ...neighbours(touched, base).filter(isFollower)];
+  const fresh = [...touched.map(({ source }) => source), ...neighbours(touched, head).filter(isFollower)];
   const validated = await validateSide(fresh, head, after, request, headInput.references);
   const diagnostics = [
     ...validated.diagnostics,
