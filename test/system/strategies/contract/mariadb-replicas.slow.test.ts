@@ -51,6 +51,7 @@ describeWith(['mariadbd', 'mariadb-dump', 'helm'], 'MariaDB with replicas', asyn
         expect(await onReplicas('SELECT @@gtid_binlog_pos'), 'writes on replicas').toEqual(['', '']);
         return Promise.all(replicas.map((one) => one.state()));
       },
+      stateWithoutDraft: () => primary.stateWith('--ignore-table=shop.minutehand_restore_draft'),
       async diverge() {
         await onReplicas('STOP REPLICA');
         onTestFinished(async () => void (await onReplicas('START REPLICA')));

@@ -133,11 +133,11 @@ export function mysqlEngine(server: () => Server, { directory }: Resources): Eng
       },
       "another application's Secret": async ({ setup }) => {
         setup.secrets['stage'] = { ...setup.secrets.db, dbname: 'drill' };
-        return { target: 'stage', rejection: OTHER_NAME };
+        return { target: 'stage', rejection: /would overwrite the original.*was not changed/ };
       },
       "MARIADB_DATABASE in another application's Secret": async ({ setup }) => {
         setup.secrets['stage'] = { ...setup.secrets.db, MARIADB_DATABASE: 'drill' };
-        return { target: 'stage', rejection: OTHER_NAME };
+        return { target: 'stage', parameters: { service: 'stage' }, rejection: OTHER_NAME };
       },
       "today's Plan": async ({ setup }) => {
         setup.parameters['databases'] = 'drill';

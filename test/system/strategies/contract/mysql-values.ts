@@ -25,9 +25,12 @@ const STEP = `BEGIN; UPDATE vehicle SET step = step + 1, lat = ${latitude('step'
 export async function besideWriter<Result>(sql: Sql, action: () => Promise<Result>): Promise<Result> {
   await sql(TRACK);
   let isDone = false;
-  const writer = (async () => {
-    while (!isDone) await sql(STEP.repeat(200));
-  })();
+  // One client writes while the other starts, which can take longer than a backup's snapshots on a busy machine.
+  const writer = Promise.all(
+    [200, 330].map(async (steps) => {
+      while (!isDone) await sql(STEP.repeat(steps));
+    }),
+  );
   await until('the writer starts', async () => (await sql('SELECT 1 FROM track LIMIT 1')) || undefined);
   try {
     return await action();

@@ -12,6 +12,8 @@ export interface Replicated {
   pointAt(port: string): unknown;
   /** Returns the replicas' states once they have replayed everything. Fails if one has stopped replicating. */
   replicaStates(): Promise<unknown[]>;
+  /** The primary's state without the draft of a journal, which a restore that has lost the server cannot drop. */
+  stateWithoutDraft?(): Promise<unknown>;
   /** Makes the replicas' data differ from the primary's until the test ends. */
   diverge(): Promise<unknown>;
 }
@@ -78,7 +80,7 @@ export function describeReplicated(engine: ReplicatedEngine, directory: () => Pr
   test.each([0.75, 0.25, 0.5, 0.9])(
     '1: if the Service moves to a replica after %d of a restore, only the primary is written, and the message is true',
     async (share) => {
-      const { site, subject, primary, replicas, route, backUp, allHave } = await given();
+      const { site, subject, primary, replicas, route, backUp, allHave, stateWithoutDraft } = await given();
       const { original } = await backUp();
       const direct = await route(() => primary);
       succeeds(await site.restoreNewest());
@@ -92,7 +94,8 @@ export function describeReplicated(engine: ReplicatedEngine, directory: () => Pr
         .catch((error) => void expect(outcome, error.stderr).toBe('partly-changed'));
       if (now !== undefined) await allHave(now, message);
       if (ok) expect(now).toEqual(original);
-      if (message.includes('was not changed')) expect(now, message).toEqual(changed);
+      if (message.includes('was not changed'))
+        expect((await stateWithoutDraft?.()) ?? now, message).toEqual(changed);
       await route(() => primary);
       succeeds(await site.restoreNewest());
       await allHave(original, message);
