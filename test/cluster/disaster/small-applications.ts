@@ -101,13 +101,14 @@ export async function upgradedPostgres(): Promise<Application & { upgrade: () =>
 
 export async function mysql(format: 'mariadb' | 'mysql', resources): Promise<Application> {
   const server = await startServer(format, await imagePath(format, await resources.directory()), resources);
-  // Rebuilding MariaDB's table of accounts gives it the identity of a new data directory.
-  const renew = format === 'mariadb' ? 'ALTER TABLE mysql.global_priv FORCE;' : '';
+  // Either gives the server the identity of a new data directory.
+  const renew = () =>
+    format === 'mariadb' ? server.sql('ALTER TABLE mysql.global_priv FORCE') : server.lose('auto.cnf');
   return {
     ...onServer(format, format, 'MYSQL_ROOT_PASSWORD', () => server.port),
     ...inSql(
       (text) => server.sql(text, 'app'),
-      () => server.sql(`${renew} DROP DATABASE IF EXISTS app; CREATE DATABASE app`),
+      () => renew().then(() => server.sql('DROP DATABASE IF EXISTS app; CREATE DATABASE app')),
     ),
     images: format === 'mysql' ? { 'docker.io/library/mysql:8.4': server.path } : {},
   };

@@ -111,7 +111,7 @@ function define() {
         const rows = JSON.parse(stdout).restores;
         const rowOf = ({ name }) => rows.find(({ plan }) => plan === name);
 
-        expect(lost.map(rowOf)).toMatchObject(
+        expect(lost.map(rowOf), stdout).toMatchObject(
           lost.map(() => ({ state: 'succeeded', undo: { state: 'taken' } })),
         );
         expect(await statesOf(lost)).toEqual(lost.map((one) => backedUp.get(one)));

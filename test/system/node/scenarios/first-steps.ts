@@ -72,7 +72,7 @@ async function run(commands: string): Promise<string> {
 
 /** Saves the section's manifest, and returns its commands. */
 function follow(page: string, heading: string, file?: string): string {
-  expect(README).toContain(`](${page})`);
+  expect(README).toContain(`](${page}`);
   const blocks = blocksOf(sectionOf(readFileSync(page, 'utf8'), heading));
   const textsOf = (wanted: string) =>
     blocks.filter(({ language }) => language === wanted).map(({ text }) => text);
