@@ -156,6 +156,9 @@ async function define() {
     const rehearsal = await target.complete(`${RESTORE} --yes`, 3);
     expect(rehearsal.stdout).toMatch(/^In the cluster https:\S+ \(context \S+\):/);
     expect(rehearsal.stderr).toContain('Plan shop/visits: the application has probably survived');
+    // The wiki's one table may be a drained queue, because the size has not halved.
+    for (const [command] of rehearsal.stdout.matchAll(/restore backup\/wiki.*(?= --kubeconfig)/g))
+      await target.complete(`${command} --yes`);
     expect(await data()).toEqual(morning);
 
     await databases.fill('evening', 7);
