@@ -149,6 +149,8 @@ export const postgres = (serverOf: (role: Role) => Postgres): Engine<Database> =
     "another application's Secret": async (db) => {
       const [[name, secret]] = Object.entries(db.setup.secrets);
       const aim = await aimAtDrill(db, { [name.replace('db', 'stage')]: { ...secret, dbname: 'drill' } });
+      // A Cluster has a server of its own, and this Secret leads to another.
+      if (db.isOwner) return { target: 'stage', rejection: /not the target's server.*was not changed/ };
       return { ...aim, target: 'stage' };
     },
     "POSTGRES_DB in another application's Secret": async (db) => {
