@@ -141,7 +141,9 @@ function define() {
     const { resources, applications, eachUser, newCluster } = await startApplications();
     const cluster = await newCluster();
     await applyPlans(cluster, (await cluster.complete('coverage --suggest')).stdout);
-    await cluster.night(1);
+    // Whether the suggested times come before the first night depends on the time of day.
+    await cluster.complete(FIRST_BACKUPS);
+    await cluster.work();
     expect(alertsOf(cluster)).toEqual([]);
 
     const directory = await resources.directory();
