@@ -111,9 +111,9 @@ async function define() {
     return backup.name;
   }
 
-  async function hostedPostgres() {
+  async function hostedPostgres(isNew = false) {
     const settings = ['ssl=on', `ssl_cert_file='${cert}'`, `ssl_key_file='${key}'`];
-    const postgres = await startPostgres(17, { settings });
+    const postgres = await startPostgres(17, { settings, isNew });
     onTestFinished(postgres.stop);
     await postgres.sql(`CREATE ROLE admin LOGIN CREATEDB CREATEROLE PASSWORD '${PASSWORD}' IN ROLE pg_signal_backend;
       ALTER DATABASE postgres OWNER TO admin; CREATE DATABASE rdsadmin; REVOKE ALL ON DATABASE rdsadmin FROM PUBLIC`);
@@ -132,7 +132,7 @@ async function define() {
     const backup = await backUp('orders');
 
     await sql('DELETE FROM item WHERE id > 7; CREATE TABLE later (id int)');
-    const copy = await hostedPostgres();
+    const copy = await hostedPostgres(true);
     await applyGuide(
       POSTGRES.split('---')[0].replace('name: orders', 'name: orders-copy'),
       'orders-copy',

@@ -208,6 +208,8 @@ function defineStorageTest(): void {
     await site.kubectl('delete --all --wait=false backupjobs,restorejobs,backups,jobs');
     expect(await site.nextSlot(secrets)).toEqual([]);
     await destroyData();
+    // A restore into another namespace refuses the original's data directory.
+    await services.losePostgres();
 
     const { server } = site;
     const now = formatInstant(instant(site.now));
