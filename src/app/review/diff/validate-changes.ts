@@ -122,13 +122,13 @@ function neighbours(
 /** A change to one member can endanger the deadline of another, so this checks the whole group. */
 function groupWarnings(
   touched: readonly ChangedObject[],
-  side: ComparedSide,
+  near: readonly SourcedObject[],
   tick: Tick,
   { now }: DiffRequest,
 ): readonly Diagnostic[] {
   const groups = new Set(touched.flatMap(({ source }) => groupIdOf(source.object) ?? []));
   if (groups.size === 0) return [];
-  const members = neighbours(touched, side).filter(({ object }) => groups.has(groupIdOf(object) ?? ''));
+  const members = near.filter(({ object }) => groups.has(groupIdOf(object) ?? ''));
   const context = { kinds: tick.kinds, settings: tick.settings, referents: referentsOf(tick.observed), now };
   return groupDeadlineWarnings(members, context);
 }
@@ -161,14 +161,14 @@ async function validateSide(
 
 /** The unchanged followers of changed schedules. A predecessor's new time can put it after them, or near their deadline. */
 function unchangedFollowers(
-  head: ComparedSide,
+  near: readonly SourcedObject[],
   tick: Tick,
   touched: readonly ChangedObject[],
 ): ReadonlySet<string> {
   const changed = new Set(touched.map(({ source }) => idOf(source)));
   const followsChange = ({ object }: SourcedObject): boolean =>
     predecessorsOf([object], tick).some((predecessor) => changed.has(idOf(predecessor)));
-  const ids = neighbours(touched, head).filter(followsChange).map(idOf);
+  const ids = near.filter(followsChange).map(idOf);
   return new Set(ids.filter((id) => !changed.has(id)));
 }
 
@@ -180,19 +180,20 @@ export async function withValidation(
   touched: readonly ChangedObject[],
   request: DiffRequest,
 ): Promise<readonly [ComparedSide, ComparedSide]> {
-  const followers = unchangedFollowers(head, after, touched);
+  const [nearBase, nearHead] = [neighbours(touched, base), neighbours(touched, head)];
+  const followers = unchangedFollowers(nearHead, after, touched);
   const isFollower = (source: SourcedObject): boolean =>
     followers.has(idOf(source)) && isInScope(source, request);
-  const olds = [...touched.flatMap(({ old }) => old ?? []), ...neighbours(touched, base).filter(isFollower)];
-  const fresh = [...touched.map(({ source }) => source), ...neighbours(touched, head).filter(isFollower)];
+  const olds = [...touched.flatMap(({ old }) => old ?? []), ...nearBase.filter(isFollower)];
+  const fresh = [...touched.map(({ source }) => source), ...nearHead.filter(isFollower)];
   const validated = await validateSide(fresh, head, after, request, headInput.references);
   const diagnostics = [
     ...validated.diagnostics,
     ...updateErrors(touched, request),
-    ...groupWarnings(touched, head, after, request),
+    ...groupWarnings(touched, nearHead, after, request),
   ];
   const former = await validateSide(olds, base, before, request, baseInput.references);
-  const known = [...former.diagnostics, ...groupWarnings(touched, base, before, request)];
+  const known = [...former.diagnostics, ...groupWarnings(touched, nearBase, before, request)];
   return [
     { ...former, diagnostics: known },
     { ...validated, diagnostics },

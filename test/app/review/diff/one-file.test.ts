@@ -13,7 +13,14 @@ const LOAD = job(
   { schedule: '0 4 * * *', suspend: true },
   { 'minutehand.dev/scheduler': 'minutehand', 'minutehand.dev/after': 'extract' },
 );
-const SITE = [...installation({ cronJob: 'manage' }), extract(3), LOAD];
+const IN_GROUP = { 'minutehand.dev/scheduler': 'minutehand', 'minutehand.dev/concurrency-group': 'database' };
+const vacuum = (hour: number) => job('vacuum', { schedule: `0 ${hour} * * *`, suspend: true }, IN_GROUP);
+const REPORT = job(
+  'report',
+  { schedule: '10 8 * * *', suspend: true, startingDeadlineSeconds: 300 },
+  IN_GROUP,
+);
+const SITE = [...installation({ cronJob: 'manage' }), extract(3), LOAD, vacuum(6), REPORT];
 
 const diffOf = (head: object, flags = '') =>
   runOnFakeCluster(`diff -f head.json --base cluster --fail-on likely-mistake${flags}`, SITE, {
@@ -27,6 +34,17 @@ test.each([
   const { code, stdout } = await diffOf(extract(hour));
   expect([code, stdout.includes('likely-mistake: CronJob shop/load')], stdout).toEqual([exitCode, isWarned]);
 });
+
+test.each([
+  [8, true],
+  [5, false],
+])(
+  "when a group's member moves to %i:00, a warning about another member's deadline is %s",
+  async (hour, isWarned) => {
+    const { stdout } = await diffOf(vacuum(hour));
+    expect(/affected +CronJob shop\/report\s+warning +DeadlineTooShort/.test(stdout), stdout).toBe(isWarned);
+  },
+);
 
 test.each([
   ['minutehand', true],
