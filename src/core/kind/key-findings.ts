@@ -2,9 +2,9 @@ import { ANNOTATION_PREFIX, NOTE_ANNOTATION } from '#core/object/annotations.ts'
 import {
   DATA_ANNOTATIONS,
   isKnownAnnotation,
-  KNOWN_ANNOTATIONS,
   KNOWN_LABELS,
   PARAMETER_KEY,
+  USER_ANNOTATIONS,
 } from '#core/object/known-keys.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { ownKeyName } from '#core/object/own-key.ts';
@@ -29,9 +29,10 @@ function suggestName(name: string, known: readonly string[]): string | undefined
 }
 
 /** The first match wins, and `max-gap` on a claim is not the key of a schedule. */
-function likelyNames(kind: string): readonly string[] {
+function likelyNames(kind: string, allowed: readonly string[] | undefined): readonly string[] {
+  if (allowed !== undefined) return USER_ANNOTATIONS.filter((name) => allowed.includes(name));
   const holdsData = kind === 'PersistentVolumeClaim' || kind === 'StatefulSet';
-  return [...(holdsData ? DATA_ANNOTATIONS : []), ...KNOWN_ANNOTATIONS, ...KNOWN_LABELS];
+  return [...(holdsData ? DATA_ANNOTATIONS : []), ...USER_ANNOTATIONS, ...KNOWN_LABELS];
 }
 
 function homeOf(name: string): Field | undefined {
@@ -51,7 +52,7 @@ function keyProblem(
   const noun = field.slice(0, -1);
   if (home === undefined) {
     const meant =
-      intendedSchedulingKey(name, metadata[field]?.[key]) ?? suggestName(name, allowed ?? likelyNames(kind));
+      intendedSchedulingKey(name, metadata[field]?.[key]) ?? suggestName(name, likelyNames(kind, allowed));
     const what = `unknown ${noun} ${key.slice(0, 120)}`;
     if (meant === undefined) return { what, fix: 'remove it, or use a prefix of your own' };
     const place = homeOf(meant) === field ? '' : ` in metadata.${homeOf(meant)}`;
