@@ -42,7 +42,9 @@ const RECEIVER = `
 
 /** Starts a webhook that logs each message, and returns its URL. It answers 404 below /gone/. */
 export async function startReceiver(): Promise<string> {
-  const container = { image: IMAGES.node, command: ['/nodejs/bin/node', '-e', RECEIVER] };
+  // A message must be answered within five seconds. Without a request, the pod gets the least share of a busy node.
+  const resources = { requests: { cpu: '300m' } };
+  const container = { image: IMAGES.node, command: ['/nodejs/bin/node', '-e', RECEIVER], resources };
   return `http://${await startServer('receiver', container, /listening/)}:8080`;
 }
 
