@@ -14,8 +14,11 @@ const EXPECTED_EVENTS = [
   ...['success is left out', 'repeat starts'],
 ];
 
-test('slots that passed in an outage before the first stored history are not recorded as failed', async () => {
-  const history = new History(await choicesOf(20_261_449));
+test.each([
+  ['slots that passed in an outage before the first stored history are not recorded as failed', 20_261_449],
+  ['a business day that a new holiday moves into the past starts in place of the coming one', 20_260_881],
+])('%s', async (_what, seed) => {
+  const history = new History(await choicesOf(seed));
   await history.play();
   expect(history.breaches, history.log.join('\n')).toEqual([]);
 });

@@ -214,7 +214,9 @@ export class History {
     if (this.edited.has(sketch.name)) return;
     const changed = { ...sketch, ...change };
     this.edited.add(sketch.name);
-    if (event === 'move') this.ledger.moves.push({ at: this.now, before: sketch });
+    // A holiday changes which day is the month's nth business day.
+    const shiftsDays = sketch.times.form === 'businessDay' && changed.holiday !== sketch.holiday;
+    if (event === 'move' || shiftsDays) this.ledger.moves.push({ at: this.now, before: sketch });
     this.ledger.sketches.set(sketch.name, changed);
     this.cluster.apply(manifestOf(this.ledger.clock, changed));
     this.note(event, `${sketch.name} ${JSON.stringify(change)}`);
