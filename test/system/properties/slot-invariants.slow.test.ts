@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SEED } from '#test/support/seed.ts';
-import { IS_LONG, RANDOM_FACTOR } from '#test/support/test-length.ts';
+import { IS_LONG, RANDOM_FACTOR, TIMEOUT_FACTOR } from '#test/support/test-length.ts';
 import { TIMEOUT_MS } from './support/effort.ts';
 import { choicesOf } from './support/slots/choices.ts';
 import { History } from './support/slots/history.ts';
@@ -17,6 +17,8 @@ const EXPECTED_EVENTS = [
 test.each([
   ['slots that passed in an outage before the first stored history are not recorded as failed', 20_261_449],
   ['a business day that a new holiday moves into the past starts in place of the coming one', 20_260_881],
+  ['a Plan starts the second pass of a time that a change to the clean rule makes a slot', 20_260_951],
+  ["a predecessor's run at its old time counts for the excluded slot at its new time", 20_261_262],
 ])('%s', async (_what, seed) => {
   const history = new History(await choicesOf(seed));
   await history.play();
@@ -36,5 +38,6 @@ test(
     }
     expect([...events]).toEqual(expect.arrayContaining(EXPECTED_EVENTS));
   },
-  TIMEOUT_MS,
+  // A history takes about a second of CPU time, and a long run shares the cores with the other properties.
+  TIMEOUT_MS * TIMEOUT_FACTOR,
 );

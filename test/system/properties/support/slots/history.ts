@@ -216,7 +216,8 @@ export class History {
     this.edited.add(sketch.name);
     // A holiday changes which day is the month's nth business day.
     const shiftsDays = sketch.times.form === 'businessDay' && changed.holiday !== sketch.holiday;
-    if (event === 'move' || shiftsDays) this.ledger.moves.push({ at: this.now, before: sketch });
+    if (event === 'move' || event === 'rule' || shiftsDays)
+      this.ledger.moves.push({ at: this.now, before: sketch });
     this.ledger.sketches.set(sketch.name, changed);
     this.cluster.apply(manifestOf(this.ledger.clock, changed));
     this.note(event, `${sketch.name} ${JSON.stringify(change)}`);

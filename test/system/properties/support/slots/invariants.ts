@@ -83,7 +83,8 @@ function overlapsInGroup({ sketches, runs }: Ledger, { name }: Start): boolean {
 /**
  * 4. When a follower's slot starts, a run of its predecessor has succeeded since the needed slot. That run is for that slot
  * or a later one, or was started by hand since. Any other run passes for it only if it was deleted before a tick could
- * see it, at or after the needed slot, or if an edit has since moved its time to the needed slot.
+ * see it, at or after the needed slot, or if an edit has moved its time to the needed slot, which had passed by
+ * then or is excluded.
  */
 function overtakesPredecessor(ledger: Ledger, { name, slot }: Start): boolean {
   const { clock, sketches } = ledger;
@@ -103,7 +104,7 @@ function overtakesPredecessor(ledger: Ledger, { name, slot }: Start): boolean {
   const isAtOldTime = ({ slot: old, ended }: TrueRun): boolean =>
     ended?.hasSucceeded &&
     needed - old <= old - earlier &&
-    movesSince(ledger, predecessor.name, needed).length > 0;
+    movesSince(ledger, predecessor.name, isExcluded(clock, predecessor, needed) ? old : needed).length > 0;
   if (runsOf(ledger, predecessor.name).some(isAtOldTime)) return false;
   return !successes.some((run) => (run.slot ?? run.at) >= needed || isUnseen(run));
 }
