@@ -33,7 +33,7 @@ RUN ["/nodejs/bin/node", "--max-semi-space-size=4", "/app/minutehand.mjs", "reco
 FROM gcr.io/distroless/nodejs26-debian13:nonroot
 LABEL org.opencontainers.image.title="Minutehand"
 LABEL org.opencontainers.image.description="Reconciles scheduled work on Kubernetes: one tick, then it exits"
-LABEL org.opencontainers.image.version="0.12.0"
+LABEL org.opencontainers.image.version="0.13.0"
 LABEL org.opencontainers.image.licenses="Apache-2.0"
 LABEL org.opencontainers.image.base.name="gcr.io/distroless/nodejs26-debian13:nonroot"
 WORKDIR /app

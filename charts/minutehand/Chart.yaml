@@ -3,8 +3,8 @@ apiVersion: v2
 name: minutehand
 description: "Declarative reconciler for scheduled work on Kubernetes: a process
   that starts every minute, creates the runs that are due and exits."
-version: 0.12.0
-appVersion: 0.12.0
+version: 0.13.0
+appVersion: 0.13.0
 dependencies:
   - name: backup-class-crd
     version: 1.0.0

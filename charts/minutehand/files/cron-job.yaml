@@ -58,7 +58,7 @@ spec:
               type: RuntimeDefault
           containers:
             - name: tick
-              image: minutehand:0.12.0
+              image: minutehand:0.13.0
               args: [reconcile, --config, /config/config.yaml]
               # Also show the error in the pod's status.
               terminationMessagePolicy: FallbackToLogsOnError

@@ -16,4 +16,4 @@ generatorOptions:
 images:
   - name: minutehand
     newName: minutehand
-    newTag: 0.12.0
+    newTag: 0.13.0

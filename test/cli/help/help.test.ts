@@ -348,15 +348,15 @@ describe('version', () => {
 
   test('prints the program, Node, time zone data and platform with -o json', async () => {
     const { stdout } = await runMinutehand(['version', '-o', 'json'], { runtime });
-    expect(JSON.parse(stdout)).toEqual({ version: '0.12.0', ...runtime });
+    expect(JSON.parse(stdout)).toEqual({ version: '0.13.0', ...runtime });
   });
 
   test('prints one line by default, and YAML with -o yaml', async () => {
     expect((await runMinutehand(['--version'], { runtime })).stdout).toBe(
-      'minutehand 0.12.0 (Node 24.0.0, time zone data 2026c, linux/x64)\n',
+      'minutehand 0.13.0 (Node 24.0.0, time zone data 2026c, linux/x64)\n',
     );
     expect((await runMinutehand(['version', '-oyaml'], { runtime })).stdout).toBe(
-      'version: "0.12.0"\nnode: "24.0.0"\ntimeZoneData: "2026c"\nplatform: "linux/x64"\n',
+      'version: "0.13.0"\nnode: "24.0.0"\ntimeZoneData: "2026c"\nplatform: "linux/x64"\n',
     );
   });
 });

@@ -50,7 +50,7 @@ const WANTED = {
           containers: [
             {
               name: 'tick',
-              image: 'minutehand:0.12.0',
+              image: 'minutehand:0.13.0',
               args: ['reconcile', '--config', '/config/config.yaml'],
               terminationMessagePolicy: 'FallbackToLogsOnError',
               resources: { requests: { cpu: '50m', memory: '96Mi' }, limits: { memory: '512Mi' } },
