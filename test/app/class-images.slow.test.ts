@@ -30,8 +30,7 @@ async function render(values: object): Promise<string> {
     ({ kind, metadata }) => /Backup/.test(kind) && !/redis|valkey|volume/.test(metadata.name),
   );
   for (const { spec } of needed) {
-    if (spec.scripts) spec.scripts = Object.fromEntries(Object.keys(spec.scripts).map((name) => [name, ':']));
-    else
+    if (spec.strategies)
       spec.strategies = spec.strategies.filter(({ application }) =>
         /StatefulSet|Service/.test(application.kind),
       );

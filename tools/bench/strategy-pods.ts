@@ -1,12 +1,12 @@
 /** Runs the pods of a shipped strategy as processes, with a directory as the storage. */
 
 import { randomUUID } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { chmod, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { type Claims, type PodSpec, runContainers, type Secrets } from '#test/cluster/backups/container.ts';
-import { podOf } from '#test/system/strategies/pod-of.ts';
+import { podOf, runnable } from '#test/system/strategies/pod-of.ts';
 import type { NamedBuild } from './section.ts';
 import type { TimedSubjects } from './turns.ts';
 
@@ -55,13 +55,19 @@ export async function writableDirectory(prefix: string): Promise<string> {
   return directory;
 }
 
+/** The strategies of a build without this file have their own scripts. */
+function scriptsOf(bundle: string): Record<string, string> {
+  const file = join(bundle, '../lib/program-scripts.json');
+  return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).scripts : {};
+}
+
 /** Reads the strategy from the checkout that has the bundle, and gives it a volume of its own. */
 export async function podsOf(
   { strategy, extension, format, root, path, secrets, dataOf }: BenchApplication,
   { bundle, suffix }: NamedBuild,
 ): Promise<StrategyPods> {
   const manifest = join(bundle, '../../examples/strategies', `${strategy}.yaml`);
-  const { spec } = parse(readFileSync(manifest, 'utf8'));
+  const spec = runnable(parse(readFileSync(manifest, 'utf8')).spec, scriptsOf(bundle));
   const claims: Claims = { backups: await writableDirectory(join(root, 'volume-')) };
   const names = { Name: 'db', Namespace: 'shop', Record: '{}' };
   let uid = '';

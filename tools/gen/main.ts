@@ -13,6 +13,7 @@ import { PICTURES } from './pictures.ts';
 import { REFERENCES } from './reference.ts';
 import { ROLE_GRANTS } from './role-grants.ts';
 import { SCHEMAS } from './schema.ts';
+import { PROGRAM_SCRIPTS } from './scripts.ts';
 import { STRATEGIES } from './strategies.ts';
 import { TIMELINE_PAGE } from './timeline-page.ts';
 
@@ -28,6 +29,7 @@ const OUTPUTS: readonly Generated[] = [
   KUBERNETES_TYPES,
   PROMETHEUS_RULE,
   DASHBOARD,
+  PROGRAM_SCRIPTS,
   ...STRATEGIES,
   ...EXAMPLES,
   ...PICTURES,

@@ -45,19 +45,14 @@
 {{- end }}
 {{- end }}
 
-{{- $allScripts := include "minutehand.largeFile" (list $ "scripts.yaml") | fromYaml }}
 {{- $storageImage := include "minutehand.image" (dict "root" $ "image" (required "backups.storageImage is empty; in place of --reuse-values, use --reset-then-reuse-values" $backups.storageImage)) }}
 {{- $officialImages := include "minutehand.image" (dict "root" $ "image" "docker.io/library/") }}
 {{- /* Older Backups need their strategy also after a change of the classes or the destination. */}}
 {{- range $name, $spec := $source.strategies }}
-{{- $scripts := dict }}
-{{- range $spec.scripts }}
-{{- $_ := set $scripts . (get $allScripts .) }}
-{{- end }}
 {{- if include "minutehand.assignsUsers" $ }}{{ include "minutehand.removePasswd" $spec }}{{ end }}
 {{- /* The strategies have default images for a class that names none. */}}
 {{- $text := toYaml $spec | replace "docker.io/library/" $officialImages | replace $source.storageImage $storageImage }}
-{{- $_ := set $strategies $name (set (fromYaml $text) "scripts" $scripts) }}
+{{- $_ := set $strategies $name (fromYaml $text) }}
 {{- end }}
 
 {{- if $.Values.rbac.create }}
@@ -83,7 +78,7 @@ kind: {{ base $api }}
     {{- if eq (base $api) "BackupClass" }}
     {{ include "minutehand.tickWave" $ }}
     {{- else }}
-    {{- /* The pods of a new strategy cannot run under the old ticks, so it waits for their CronJob. */}}
+    {{- /* Old ticks lack the scripts of a new strategy, and their backups would wait, so it follows their CronJob. */}}
     argocd.argoproj.io/sync-wave: "2"
     {{- end }}
     kustomize.toolkit.fluxcd.io/substitute: disabled

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { SCRIPTS } from '#tools/gen/strategies.ts';
+import { SCRIPTS } from '#tools/gen/scripts.ts';
 
 /** The pod db-0 has no address, and db-1 refuses its first connection. */
 const SCRIPT = `. "$0"

@@ -4,7 +4,7 @@ import { execa } from 'execa';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { HAS_MOUNTS } from '#test/cluster/backups/container.ts';
 import { PATH } from '#test/cluster/backups/services.ts';
-import { SCRIPTS } from '#tools/gen/strategies.ts';
+import { SCRIPTS } from '#tools/gen/scripts.ts';
 import { succeeds } from './contract/contract.ts';
 import { prepareShop } from './contract/mysql-engine.ts';
 import { startServer } from './contract/mysql-server.ts';

@@ -5,7 +5,7 @@ import { chmod, copyFile, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { PATH, UNPRIVILEGED } from '#test/cluster/backups/services.ts';
-import { allScripts } from '#tools/gen/strategies.ts';
+import { allScripts } from '#tools/gen/scripts.ts';
 
 /** The user of a pod whose application may be root. */
 export const LIMITED_ROOT = [

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { SCRIPTS } from '#tools/gen/strategies.ts';
+import { SCRIPTS } from '#tools/gen/scripts.ts';
 import { suiteResources } from './pods.ts';
 
 const { directory } = await suiteResources();

@@ -1,13 +1,23 @@
 import { withPlainLists } from '#backups/api/parameter-lists.ts';
 import { resolveTarget } from '#backups/database/target.ts';
 import { renderJobSpec } from '#backups/driver/job/job.ts';
+import { withProgramScripts } from '#backups/driver/job/program-scripts.ts';
+import { readStrategy } from '#backups/driver/strategy.ts';
 import { renderTemplate } from '#backups/driver/templates/template.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import type { PodSpec } from '#test/cluster/backups/container.ts';
+import { allScripts } from '#tools/gen/scripts.ts';
 import { shippedStrategy } from '#tools/gen/strategies.ts';
 
-/** Building a strategy reads every script. */
-const strategies = new Map<string, ReturnType<typeof shippedStrategy>>();
+const strategies = new Map<string, ReturnType<typeof runnable>>();
+
+/** A strategy as the driver uses it. By default it gets the scripts as they are now, even before `npm run gen`. */
+export function runnable(spec, scripts = allScripts()) {
+  const object = { apiVersion: '', kind: 'JobBackupStrategy', metadata: { name: '' }, spec };
+  const strategy = readStrategy({ state: 'found', object }, '');
+  if (strategy.state !== 'found') throw new Error(JSON.stringify(strategy));
+  return { ...strategy.spec, scripts: withProgramScripts(spec.scripts, scripts) };
+}
 
 /**
  * Renders a pod of a shipped strategy. `standIns` replaces containers, by name, with shell commands.
@@ -18,7 +28,7 @@ export function podOf(
   template: string,
   variables: JsonObject,
   standIns: Record<string, string>,
-  spec = strategies.getOrInsertComputed(strategy, () => shippedStrategy(strategy)),
+  spec = strategies.getOrInsertComputed(strategy, () => runnable(shippedStrategy(strategy))),
 ): PodSpec {
   const parameters = (variables['Parameters'] ?? {}) as Record<string, string>;
   const application = {

@@ -1,6 +1,6 @@
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { SCRIPTS } from '#tools/gen/strategies.ts';
+import { SCRIPTS } from '#tools/gen/scripts.ts';
 
 const SCRIPT = `. ./shared/restore-destination.sh
   fail_restore() { echo "$*"; exit; }

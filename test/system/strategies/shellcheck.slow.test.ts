@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { SCRIPTS } from '#tools/gen/strategies.ts';
+import { SCRIPTS } from '#tools/gen/scripts.ts';
 import { describeWith } from './pods.ts';
 
 const FILES = globSync(['*/*.sh', '../../../examples/strategies/*.sh'], { cwd: SCRIPTS }).sort();

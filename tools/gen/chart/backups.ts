@@ -14,7 +14,7 @@ export const CLASS_TYPES: Readonly<Record<string, object>> = {
   ),
 };
 
-/** Holds the scripts and the other large files, because Helm's record of a release has no files of subcharts. */
+/** Holds the strategies and the other large files, because Helm's record of a release has no files of subcharts. */
 export const SCRIPTS_CHART = { name: 'backup-scripts', version: '1.0.0' } as const;
 
 /** The default of the value `backups.classes`. */
@@ -23,12 +23,8 @@ export function shippedClasses(): Readonly<Record<string, object>> {
   return parse(values).backups.classes;
 }
 
-/** The template puts the scripts back into the strategies, which here have only their names. */
 export function chartBackups(): object {
-  const strategies = shippedStrategies().map(({ metadata, spec }) => [
-    metadata.name,
-    { ...spec, scripts: Object.keys(spec.scripts) },
-  ]);
+  const strategies = shippedStrategies().map(({ metadata, spec }) => [metadata.name, spec]);
   const buckets = { syntax: BUCKET_SYNTAX.source, rejectedType: REJECTED_TYPE.source };
   return {
     storageImage: STORAGE_IMAGE,

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { stringify } from 'yaml';
 import { policyFiles } from '#test/system/policies/read-policies.ts';
 import type { Generated } from '#tools/gen/generated.ts';
-import { allScripts, compactYaml } from '#tools/gen/strategies.ts';
+import { compactYaml } from '#tools/gen/strategies.ts';
 import { chartBackups, SCRIPTS_CHART } from './backups.ts';
 import { chartCrds, dependencyOn, SUBCHARTS, subchartCrd, subchartFile } from './crds.ts';
 import { chartRbac } from './rbac.ts';
@@ -48,7 +48,6 @@ export const CHART: readonly Generated[] = [
   file(`${LARGE_FILES}/Chart.yaml`, 'tools/gen/chart/backups.ts', () =>
     stringify({ apiVersion: 'v2', ...SCRIPTS_CHART, description: 'The large files of the parent chart' }),
   ),
-  file(`${LARGE_FILES}/scripts.yaml`, 'charts/minutehand/scripts', () => compactYaml(allScripts())),
   file('files/cron-job.yaml', 'examples/cluster/base/cron-job.yaml'),
   file('files/lease-role.yaml', 'examples/cluster/lease/role.yaml'),
   file('files/rules.yaml', 'examples/monitoring/rules.yaml'),

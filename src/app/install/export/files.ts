@@ -65,7 +65,7 @@ function createdOnlyIfMissing(crd: KubeObject): KubeObject {
 }
 
 /**
- * Chooses the file for a YAML document. The strategies get their own, because their long scripts would hide the roles
+ * Chooses the file for a YAML document. The strategies get their own, because their long templates would hide the roles
  * from a reviewer.
  */
 function fileOf(document: string): string {

@@ -75,7 +75,7 @@ export function withSettings(template: Json, defaults: Json = {}, overrides: Jso
 const DIRECTORY = '/scripts';
 const VOLUME = 'strategy-scripts';
 
-type Scripts = Readonly<Record<string, string>>;
+export type Scripts = Readonly<Record<string, string>>;
 
 const PREFIX = `scripts.${JOB_DRIVER_GROUP}`;
 

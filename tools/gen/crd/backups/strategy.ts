@@ -71,7 +71,8 @@ const notes: Notes<typeof JobBackupStrategySpec> = {
       },
     },
     scripts: {
-      description: 'Files that a pod gets in /scripts if it names them. They are not templates.',
+      description:
+        "Files that a pod gets in /scripts if it names them. They are not templates. A key DIRECTORY/* takes that directory from Minutehand's own scripts, and its value is the oldest suitable version.",
       more: { additionalProperties: { type: 'string' } },
     },
     planParameters: {

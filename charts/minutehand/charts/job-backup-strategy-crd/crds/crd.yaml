@@ -189,7 +189,9 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
                 scripts:
                   description: Files that a pod gets in /scripts if it names them. They are not
-                    templates.
+                    templates. A key DIRECTORY/* takes that directory from
+                    Minutehand's own scripts, and its value is the oldest
+                    suitable version.
                   type: object
                   additionalProperties:
                     type: string
