@@ -6,16 +6,21 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { startApiServer } from './support/api-server.ts';
+import { NAMESPACE } from '#test/system/policies/rule-case.ts';
+import { RULE_CASES } from '#test/system/policies/rule-cases.ts';
+import { type ApiServer, startApiServer } from './support/api-server.ts';
 import { readAssets } from './support/assets.ts';
 import { startEtcd } from './support/etcd.ts';
+import { installPolicies, mustKubectl } from './support/install-policies.ts';
 import { startKubeApiserver } from './support/kube-apiserver.ts';
 import { guardProcesses } from './support/process-guard.ts';
 import { request } from './support/request.ts';
 import type { Start, StartedProcess } from './support/started-process.ts';
 import { startProcess } from './support/started-process.ts';
+import { tryAttempt } from './support/try-attempt.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
+import { createNamespace } from './world/api.ts';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 
@@ -31,6 +36,14 @@ function isAlive(pid: number): boolean {
 async function createConfigMap(server: Parameters<typeof request>[0], name: string): Promise<void> {
   const made = await request(server, 'POST', CONFIG_MAPS, { body: { metadata: { name } } });
   expect(made.status, made.text).toBe(201);
+}
+
+/** The API groups, and the names and labels of some kinds of objects. */
+async function contentOf(server: ApiServer) {
+  const kinds = 'namespaces,configmaps,clusterroles,clusterrolebindings,validatingadmissionpolicies,crds';
+  const { items } = JSON.parse(await mustKubectl(server, ['get', kinds, '-A', '-o', 'json']));
+  const objects = items.map(({ kind, metadata }) => [kind, metadata.name, metadata.labels]);
+  return { objects, groups: (await request(server, 'GET', '/apis')).body };
 }
 
 describeOnServer('the test API server', () => {
@@ -98,7 +111,7 @@ describeOnServer('the test API server', () => {
 
   test('is isolated from a second server, which leaves no processes or files when stopped', async () => {
     const first = await sharedServer();
-    const second = await startApiServer();
+    const second = await startApiServer({ isNew: true });
     onTestFinished(() => second.stop());
     await createConfigMap(first, 'of-the-first');
     await createConfigMap(second, 'of-the-second');
@@ -112,6 +125,32 @@ describeOnServer('the test API server', () => {
     expect(pids.map(isAlive)).toEqual([false, false]);
     expect(existsSync(second.folder)).toBe(false);
     expect((await request(first, 'GET', `${CONFIG_MAPS}/of-the-first`)).status).toBe(200);
+  });
+
+  test('is reused by the next test, which sees nothing of the previous one', async () => {
+    const first = await startApiServer();
+    onTestFinished(() => first.stop());
+    const before = await contentOf(first);
+    await installPolicies(first);
+    await mustKubectl(first, ['delete', 'clusterrole', 'view']);
+    await mustKubectl(first, ['label', 'namespace', 'default', 'changed=true']);
+    const held = { metadata: { name: 'held', finalizers: ['example.net/never'] } };
+    await request(first, 'POST', CONFIG_MAPS, { body: held });
+    const program = await first.start('sleep', ['600']);
+    const known = RULE_CASES.find(({ file }) => file === 'admission/hand-back.yaml');
+    expect((await tryAttempt(first, known.refused)).text).toContain(known.says);
+    await first.stop();
+
+    const second = await startApiServer();
+    onTestFinished(() => second.stop());
+    expect(second.url).toBe(first.url);
+    expect(await second.auditLog()).toEqual([]);
+    expect(await contentOf(second)).toEqual(before);
+    expect([program.isRunning(), existsSync(first.folder)]).toEqual([false, false]);
+    await createNamespace(second, NAMESPACE);
+    expect((await tryAttempt(second, known.refused)).text).not.toContain(known.says);
+    await first.stop();
+    expect((await request(second, 'GET', `/api/v1/namespaces/${NAMESPACE}`)).status).toBe(200);
   });
 
   test('is cleaned up when the process that started it is killed', async () => {

@@ -1,23 +1,19 @@
-import { randomUUID } from 'node:crypto';
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
-import { ED25519, selfSigned, signedBy } from '#test/support/certificate.ts';
+import { stat, symlink, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { Assets } from './assets.ts';
 import { missingReason, readAssets } from './assets.ts';
 import type { AuditEntry, AuditTail } from './audit-log.ts';
 import { tailAuditLog } from './audit-log.ts';
+import { type ControlPlane, startControlPlane } from './control-plane.ts';
 import { startControllerManager } from './controller-manager.ts';
-import { startEtcd } from './etcd.ts';
-import { startKubeApiserver } from './kube-apiserver.ts';
 import { kubeconfigText } from './kubeconfig.ts';
 import type { KubectlResult } from './kubectl.ts';
 import { runKubectl } from './kubectl.ts';
-import { guardProcesses } from './process-guard.ts';
 import type { Endpoint } from './request.ts';
 import { request } from './request.ts';
+import { borrowControlPlane } from './reused-planes.ts';
+import { serverProcesses } from './server-processes.ts';
 import type { Start, StartedProcess } from './started-process.ts';
-import { startProcess } from './started-process.ts';
 
 export interface ApiServerOptions {
   /** If true, setting `blockOwnerDeletion` requires permission to update the owner's finalizers. */
@@ -28,20 +24,23 @@ export interface ApiServerOptions {
   readonly priorityAndFairness?: boolean;
   /** How long events are kept, in seconds. Default: one hour. */
   readonly eventLifetime?: number;
+  /** Whether the server is started and stopped for this caller alone. Default: true outside of a test run. */
+  readonly isNew?: boolean;
 }
 
-/** etcd and kube-apiserver on loopback, with all their files in one temporary directory. */
+/** An empty API server on loopback, and a temporary directory. */
 export interface ApiServer extends Endpoint {
   readonly folder: string;
   /** The path of the administrator's kubeconfig. */
   readonly kubeconfig: string;
+  /** etcd and kube-apiserver. */
   readonly processes: readonly StartedProcess[];
   kubectl(args: readonly string[], input?: string): Promise<KubectlResult>;
   /** Starts another program in the server's directory. It is stopped with the server. */
   readonly start: Start;
   /** Starts kube-controller-manager with only these controllers. It is stopped with the server. */
   controllerManager(controllers: readonly string[], flags?: readonly string[]): Promise<StartedProcess>;
-  /** Every completed request, except for the server's own and readiness checks. */
+  /** Every request that was completed since the caller got the server, except for the server's own and readiness checks. */
   auditLog(): Promise<readonly AuditEntry[]>;
   /** Reads the audit log incrementally. */
   auditTail(): AuditTail;
@@ -85,72 +84,46 @@ async function requestToken(server: Endpoint, namespace: string, serviceAccount:
   return token;
 }
 
-/** The server would otherwise generate RSA keys, which cost more at its start and in each handshake. */
-async function writeCertificate(folder: string): Promise<void> {
-  const authority = selfSigned('ca', ED25519);
-  const { cert, key } = signedBy('kubernetes', 'ca', authority.key, ED25519);
-  const directory = join(folder, 'certificates');
-  await mkdir(directory);
-  await writeFile(join(directory, 'apiserver.crt'), cert + authority.cert);
-  await writeFile(join(directory, 'apiserver.key'), key, { mode: 0o600 });
-}
+/** The control plane's files that tests use. */
+const LINKED_FILES = ['certificates', 'etcd.sock', 'service-account.key'];
 
-async function startIn(folder: string, assets: Assets, options: ApiServerOptions): Promise<ApiServer> {
-  const guard = guardProcesses(folder);
-  const processes: StartedProcess[] = [];
-  const start: Start = async (program, args) => {
-    // Numbered, because the same program may be started again.
-    const logName = `${processes.length + 1}-${basename(program)}`;
-    const started = await startProcess(guard, folder, logName, program, args);
-    processes.push(started);
-    return started;
+async function serverOn(plane: ControlPlane, assets: Assets): Promise<ApiServer> {
+  const { endpoint } = plane;
+  const own = await serverProcesses();
+  const { folder, start } = own;
+  for (const name of LINKED_FILES) await symlink(join(plane.folder, name), join(folder, name));
+  let written = 0;
+  const kubeconfigFor = async (token: string) => {
+    const file = join(folder, `kubeconfig-${written++}.yaml`);
+    await writeFile(file, kubeconfigText(endpoint, token), { mode: 0o600 });
+    return file;
   };
-  const stop = async () => {
-    // Stop in reverse order, so that no process loses a dependency. SIGKILL is fine because no data is kept.
-    for (const started of [...processes].reverse()) await started.stop('SIGKILL');
-    await rm(folder, { recursive: true, force: true });
-    guard.release();
+  const kubeconfig = await kubeconfigFor(endpoint.adminToken);
+  const log = join(plane.folder, 'audit.log');
+  await tailAuditLog(endpoint, log, (await stat(log)).size).next();
+  const { size } = await stat(log);
+  const auditTail = () => tailAuditLog(endpoint, log, size);
+  let stopped: Promise<void> | undefined;
+  return {
+    ...endpoint,
+    folder,
+    kubeconfig,
+    processes: plane.processes,
+    start,
+    kubectl: (args, input) => runKubectl(assets.path('kubectl'), kubeconfig, folder, args, input),
+    controllerManager: (controllers, flags) =>
+      startControllerManager(start, assets, { kubeconfig, controllers, flags }),
+    auditLog: () => auditTail().next(),
+    auditTail,
+    tokenFor: (namespace, serviceAccount) => requestToken(endpoint, namespace, serviceAccount),
+    kubeconfigFor,
+    compact: plane.compact,
+    // A second call must not empty the server of the next test.
+    stop: () => {
+      stopped ??= own.stop().finally(plane.stop);
+      return stopped;
+    },
   };
-  try {
-    await writeCertificate(folder);
-    const etcd = await startEtcd(start, folder, assets.path('etcd'));
-    const endpoint = await startKubeApiserver({
-      start,
-      folder,
-      program: assets.path('kube-apiserver'),
-      etcd: etcd.endpoint,
-      adminToken: randomUUID(),
-      extraFlags: flagsOf(options),
-    });
-    let written = 0;
-    const kubeconfigFor = async (token: string) => {
-      const file = join(folder, `kubeconfig-${written++}.yaml`);
-      await writeFile(file, kubeconfigText(endpoint, token), { mode: 0o600 });
-      return file;
-    };
-    const kubeconfig = await kubeconfigFor(endpoint.adminToken);
-    const auditTail = () => tailAuditLog(endpoint, join(folder, 'audit.log'));
-    return {
-      ...endpoint,
-      folder,
-      kubeconfig,
-      processes,
-      start,
-      kubectl: (args, input) => runKubectl(assets.path('kubectl'), kubeconfig, folder, args, input),
-      controllerManager: (controllers, flags) =>
-        startControllerManager(start, assets, { kubeconfig, controllers, flags }),
-      auditLog: () => auditTail().next(),
-      auditTail,
-      tokenFor: (namespace, serviceAccount) => requestToken(endpoint, namespace, serviceAccount),
-      kubeconfigFor,
-      compact: () => etcd.compact(),
-      stop,
-    };
-  } catch (error) {
-    // Stop the processes that started before the failure.
-    await stop();
-    throw error;
-  }
 }
 
 export async function startApiServer(
@@ -159,6 +132,6 @@ export async function startApiServer(
 ): Promise<ApiServer> {
   const reason = missingReason(assets);
   if (reason !== undefined) throw new Error(`${reason}: run npm run cluster:setup`);
-  const folder = await mkdtemp(join(tmpdir(), 'minutehand-cluster-'));
-  return startIn(folder, assets, options);
+  const { isNew = process.env['MINUTEHAND_TEST_RUN'] === undefined } = options;
+  return serverOn(await (isNew ? startControlPlane : borrowControlPlane)(assets, flagsOf(options)), assets);
 }

@@ -63,7 +63,7 @@ async function linesFrom(file: string, offset: number): Promise<Buffer> {
 
 /** Reads the audit log incrementally. */
 export interface AuditTail {
-  /** Returns the requests completed since the previous call, or since the server started. */
+  /** Returns the requests completed since the previous call, or since the start of the tail. */
   next(): Promise<readonly AuditEntry[]>;
 }
 
@@ -71,8 +71,8 @@ export interface AuditTail {
  * The server logs a request after responding. Each read therefore sends a marker request, and waits until that
  * appears in the file.
  */
-export function tailAuditLog(server: Endpoint, file: string): AuditTail {
-  let offset = 0;
+export function tailAuditLog(server: Endpoint, file: string, from: number): AuditTail {
+  let offset = from;
   return {
     next: async () => {
       const mark = randomUUID();
