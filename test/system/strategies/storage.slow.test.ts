@@ -1,5 +1,6 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { chmod, mkdir, readdir, readFile, rm, truncate, utimes, writeFile } from 'node:fs/promises';
 import { createServer as createHttpServer, request as forward } from 'node:http';
 import { createServer } from 'node:net';
@@ -48,7 +49,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   });
 
   /** The Secret of a proxy that answers the chosen requests with an error, and forwards the others. */
-  async function behindProxy(isRejected: (line: string) => boolean, status, code, sentence) {
+  async function behindProxy(isRejected: (line: string) => boolean, status?, code?, sentence?) {
     const error = `<Error><Code>${code}</Code><Message>${sentence}</Message></Error>`;
     const proxy = createHttpServer((request, response) => {
       const { method, url, headers } = request;
@@ -122,7 +123,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
 
   const originals = new Map<string, Promise<Backup>>();
 
-  /** A copy of an uploaded Backup, by default in a namespace of its own. An upload starts rclone a dozen times. */
+  /** A copy of an uploaded Backup, by default in a namespace of its own. That costs less than an upload. */
   async function stored(destination = 's3', secrets?: Secrets, name?: string, namespace?: string) {
     const key = JSON.stringify([destination, secrets, name]);
     const original = await originals.getOrInsertComputed(key, () =>
@@ -173,15 +174,24 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     expect(await backup.files()).toEqual([]);
   });
 
-  test('a dump of 5 MB gets its SHA-256 sum, and a download rejects changed bytes', async () => {
-    const backup = backupOn('volume');
-    await backup.upload({}, '; head -c 5000000 /dev/urandom');
-    const Checksum = `sha256:${sha256(await readFile(backup.file()))}`;
-    expect(backup.artifact).toMatchObject({ Checksum, SizeBytes: 5_000_000 });
-    expect((await backup.download()).exitCode).toBe(0);
-    await writeFile(backup.file(), 'changed', { flag: 'r+' });
-    expect(await backup.download()).toMatchObject(failure(/damaged/));
-  });
+  test.each([
+    ['s3', true],
+    ['volume', false],
+  ])(
+    'a dump of 5 MB on %s, encrypted: %s, gets its SHA-256 sum, and changed bytes are found',
+    async (destination, encrypted) => {
+      const [backup, secrets] = [backupOn(destination), encrypted ? passphrase(PHRASE) : {}];
+      await backup.upload(secrets, '; yes customers | head -c 5000000');
+      const bytes = await readFile(backup.file());
+      expect(backup.artifact).toMatchObject({ Checksum: `sha256:${sha256(bytes)}`, SizeBytes: bytes.length });
+      expect([bytes.includes('customers'), (await backup.files()).length]).toEqual([!encrypted, 4]);
+      const { output } = await backup.download(secrets);
+      expect(sha256(output)).toBe(sha256(`${'customers\n'.repeat(500_000)}owners`));
+      await writeFile(backup.file(), bytes.fill(0, 4_500_000, 4_500_100));
+      expect(await backup.download(secrets)).toMatchObject(failure(/damaged/));
+      expect((await backup.check(backup.line('content'), secrets)).message).toBe('{"artifacts":"C"}');
+    },
+  );
 
   test('two clusters that back up the same slot keep separate artifacts', async () => {
     const first = await uploaded(backupOn('s3', { bucket: 'backups/prefix/' }));
@@ -287,6 +297,71 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     await uploaded(backup, await behindProxy(isFirstWrite, 500, 'InternalError', 'Internal Error'));
     expect(await backup.files()).toHaveLength(rejected.size);
     expect(await backup.download()).toMatchObject(RESTORED);
+  });
+
+  test.each([
+    ['small', ''],
+    ['large', '; head -c 5000000 /dev/zero'],
+  ])('an upload of a %s dump writes the record after it has read back the other files', async (_, data) => {
+    const requests: string[] = [];
+    function note(line: string): boolean {
+      const [, method, suffix] = /^(PUT|GET) [^?]*\.pgdump([^?]*)/.exec(line) ?? [];
+      if (method) requests.push(`${method} dump${suffix}`);
+      return false;
+    }
+    expect(await backupOn('s3').upload(await behindProxy(note), data)).toMatchObject({ exitCode: 0 });
+    const files = ['dump', 'dump.roles', 'dump.sha256', 'dump.json'];
+    for (const method of ['PUT', 'GET'])
+      expect([...new Set(requests.filter((one) => one.startsWith(method)))]).toEqual(
+        files.map((file) => `${method} ${file}`),
+      );
+    expect(requests.slice(-2)).toEqual(['PUT dump.json', 'GET dump.json']);
+  });
+
+  test.each(['', '.roles', '.sha256', '.json'])(
+    'an upload fails if the server changes the file dump%s',
+    async (suffix) => {
+      const backup = backupOn('s3');
+      function damage(line: string): boolean {
+        if (line.startsWith('GET') && line.includes(`.pgdump${suffix}?`))
+          writeFileSync(backup.file(suffix), 'x', { flag: 'r+' });
+        return false;
+      }
+      const { message } = await backup.upload(await behindProxy(damage));
+      expect(message).toContain(`${backup.artifact.URI}${suffix} cannot be read back as it was written`);
+      if (suffix !== '.json') expect(await backup.files()).toEqual([]);
+    },
+  );
+
+  test.each([
+    ['', 4],
+    ['.roles', 1],
+  ])(
+    'a deletion that is denied for the file dump%s names the cause, and leaves %i files',
+    async (suffix, left) => {
+      const backup = await stored();
+      const isLocked = (line: string) => line.startsWith('DELETE') && line.includes(`.pgdump${suffix}?`);
+      const secrets = await behindProxy(isLocked, 403, 'AccessDenied', 'locked');
+      expect(await backup.remove(secrets)).toMatchObject(failure(/Access to delete .*AccessDenied: locked/));
+      expect(await backup.files()).toHaveLength(left);
+    },
+  );
+
+  test('a download names the cause if one of its files cannot be read, and reports no loss', async () => {
+    const backup = await stored();
+    const secrets = await behindProxy((line) => /^GET .*\.roles/.test(line), 403, 'AccessDenied', 'No');
+    const result = await backup.download(secrets);
+    expect(result).toMatchObject(failure(/Access to read .*AccessDenied: No/));
+    expect(lossIn(result.message, backup.artifact.URI)).toBeUndefined();
+  });
+
+  test('a check of one directory compares each artifact with its own record', async () => {
+    const first = await stored();
+    const second = await stored('s3', passphrase(PHRASE), 'orders-100', first.job.Namespace);
+    const lines = [first, second].map(({ artifact }) => `- - content ${artifact.URI}`).join('\n');
+    expect((await first.check(lines, passphrase(PHRASE))).message).toBe('{"artifacts":"PP"}');
+    await rm(second.file('.roles'));
+    expect((await first.check(lines, passphrase(PHRASE))).message).toBe('{"artifacts":"PM"}');
   });
 
   test('an upload or deletion fails if rclone succeeds without doing it', async () => {

@@ -9,16 +9,22 @@
 # shellcheck shell=dash
 . "${0%/*}/../storage/passwords.sh"
 
+fetch_file() { # SUFFIX FILE
+  if read_directly "$name$1" "$2"; then return 0; fi
+  rm -f "$2"
+  run_rclone read copyto "$object$1" "$2"
+}
+
 fetch_dump() {
   local expected size whole
   # A Backup has no checksum if its pod was deleted before a tick saw it.
   expected=${CHECKSUM:-$(record_field checksum)}
   if [ -z "$expected" ]; then
     exists .sha256 || fail "The Backup has no checksum, and $uri.sha256 does not exist. Use another Backup."
-    run_rclone read cat "$object.sha256" >sha256
+    read_file "$name.sha256" sha256 || fail_to read
     expected=sha256:$(cat sha256)
   fi
-  run_rclone read copyto "$object" stored/dump
+  fetch_file "" stored/dump
   if [ "$(file_checksum stored/dump)" = "$expected" ]; then return 0; fi
   size=$(stat -c %s stored/dump)
   whole=${SIZE:-$(record_size)}
@@ -36,14 +42,13 @@ fetch_roles() {
     [ -z "$expected" ] || fail "$uri.roles does not exist, but the Backup was stored with it. Use another Backup."
     return 0
   fi
-  run_rclone read copyto "$object.roles" stored/roles
+  fetch_file .roles stored/roles
   if [ -n "$expected" ] && [ "$(file_checksum stored/roles)" != "$expected" ]; then
     fail "$uri.roles does not match its checksum. Use another Backup."
   fi
 }
 
 unpack() {
-  local file
   if ! is_encrypted stored/dump; then
     mv stored/* .
     return 0
@@ -51,8 +56,8 @@ unpack() {
   env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
     fail "$uri is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
   find_passphrase dump || fail "$(undecryptable "$uri")"
-  for file in stored/*; do
-    run_rclone decrypt moveto ":crypt:${file#*/}" "${file#*/}"
-  done
+  ls stored >present
+  rclone_on_named move :crypt: . <present 2>rclone.log || fail_to decrypt
+  [ -z "$(ls stored)" ] || fail "Cannot decrypt $uri: rclone has skipped a file. Check the rclone settings."
   split_passwords
 }

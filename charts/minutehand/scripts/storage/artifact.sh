@@ -74,7 +74,7 @@ exists() { [ -n "$(listed_size "$1")" ]; } # SUFFIX
 # Leaves an empty file for an artifact of 0.2.0, which has no record.
 fetch_record() {
   : >record
-  if exists .json; then run_rclone read cat "$object.json" >record; fi
+  if exists .json; then read_file "$name.json" record || fail_to read; fi
 }
 
 # Prints a top-level string of the record. These follow the nested Backup, so only the last brace comes after them.

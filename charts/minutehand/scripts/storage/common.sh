@@ -11,13 +11,16 @@
 . "${0%/*}/../storage/backend.sh"
 . "${0%/*}/../storage/artifact.sh"
 . "${0%/*}/../storage/encryption.sh"
+. "${0%/*}/../storage/reading.sh"
 failure_writer=publish_failure
 failure_length=550
+given_gogc=${GOGC:-}
 
 set_up_storage() {
   # This comes first, because the variables below would count as the user's settings.
   find_configured_backends
   export RCLONE_CONFIG=/dev/null
+  expect_transfer 0
   # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
   export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
   # The credentials need no access to the bucket or container itself, and no shell on the server.
@@ -27,6 +30,11 @@ set_up_storage() {
   if [ -z "${RCLONE_GCS_OBJECT_ACL:-}" ]; then
     export RCLONE_GCS_BUCKET_POLICY_ONLY="${RCLONE_GCS_BUCKET_POLICY_ONLY:-true}"
   fi
+}
+
+# Collecting garbage takes a quarter of rclone's start. A large transfer keeps Go's default, which needs less memory.
+expect_transfer() { # BYTES
+  if [ "$1" -lt "$SMALL_BYTES" ]; then export GOGC="${given_gogc:-400}"; else export GOGC="${given_gogc:-100}"; fi
 }
 
 set_outcome() { failure_ending=${1:+ $1}; } # SENTENCE
@@ -47,7 +55,7 @@ rclone_error() {
   fi
   tail -n 1 rclone.log |
     sed 's/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' |
-    sed 's/.*Failed to create file system for "[^"]*": //; s/^NewFs: //' |
+    sed 's/.*Failed to create file system for "[^"]*": //; s/^NewFs: //; s/^failed to open file [^ ]*: //' |
     tail -c 250
 }
 
@@ -99,19 +107,12 @@ run_rclone() { # ACTION RCLONE_ARGUMENT...
 
 as_checksum() { sed 's/^/sha256:/; s/ .*//' | grep .; }
 
-# Prints "sha256:HEX" for standard input, or fails. rclone is several times faster than BusyBox's sha256sum.
-# The Secret's settings must not change its output.
-checksum() {
-  env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | as_checksum
-}
-
-# For a file below 4 MB, sha256sum ends before rclone has started.
+# Prints "sha256:HEX", or fails. rclone is several times faster than BusyBox's sha256sum, but for a small file,
+# sha256sum ends before rclone has started. The Secret's settings must not change the output.
 file_checksum() { # FILE
-  local file="$1" size
-  size=$(stat -c %s "$file") || return
-  if [ "$size" -lt 4000000 ]; then
-    sha256sum <"$file" | as_checksum
+  if is_small "$1"; then
+    sha256sum <"$1" | as_checksum
   else
-    checksum <"$file"
+    env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - <"$1" | as_checksum
   fi
 }

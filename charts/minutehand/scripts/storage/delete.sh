@@ -26,7 +26,7 @@ require_own_name() {
 # Two clusters can have written the same key if it has no uid.
 require_own_content() {
   if [ "$uri" = "$STEM.$EXTENSION" ] && [ -n "${CHECKSUM:-}" ] && exists "" && exists .sha256; then
-    run_rclone read cat "$object.sha256" >sha256
+    read_file "$name.sha256" sha256 || fail_to read
     [ "sha256:$(cat sha256)" = "$CHECKSUM" ] ||
       fail "$uri belongs to another Backup, which has overwritten it. $KEEP_FILES"
   fi
@@ -58,7 +58,7 @@ switch_to_replacement_secret() {
 }
 
 # The two checks run in subshells, because set_up_storage and locate add the variables of one store.
-# This one leaves ./untouched if the dump is still there.
+# This one leaves ./listing, and ./untouched if the dump is still there.
 require_own_artifact() (
   set_up_storage
   locate "$URI"
@@ -83,15 +83,31 @@ require_replacements() (
   [ -n "$states" ] || fail "No artifact is known to replace this Backup. Upgrade Minutehand, or take a new backup."
 )
 
+# The dump goes first, so that no import takes the rest for a Backup.
+delete_listed() {
+  local suffix
+  if exists ""; then rclone deletefile --retries 1 "$object" || return; fi
+  for suffix in .roles .sha256 .json; do
+    if exists "$suffix"; then echo "$name$suffix"; fi
+  done >present
+  [ ! -s present ] || rclone_on_named delete --retries 1 "$directory" <present
+}
+
+# Only the deletion of a single file reports the cause of its failure.
+delete_one_by_one() {
+  local suffix
+  list_directory
+  for suffix in "" .roles .sha256 .json; do
+    if exists "$suffix"; then run_rclone delete deletefile "$object$suffix"; fi
+  done
+}
+
 # A kill can leave some of the files. The next attempt deletes the rest.
 delete_files() {
   local suffix
   set_up_storage
   locate "$URI"
-  list_directory
-  for suffix in "" .roles .sha256 .json; do
-    if exists "$suffix"; then run_rclone delete deletefile "$object$suffix"; fi
-  done
+  delete_listed 2>/dev/null || delete_one_by_one
   list_directory
   for suffix in "" .roles .sha256 .json; do
     if exists "$suffix"; then

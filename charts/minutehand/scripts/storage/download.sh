@@ -16,12 +16,15 @@ download() {
   list_directory
   exists "" ||
     fail "The artifact $uri does not exist. A versioned bucket may still have it. Otherwise use another Backup."
+  expect_transfer "$(listed_size "")"
+  prefetch "$name" "$name.roles" "$name.json"
+  mkdir -p stored
   fetch_record
   fetch_dump
   fetch_roles
   unpack
   # The next container shares this directory, and must not get the storage's keys.
-  rm -rf settings stored listing record sha256 rclone.log
+  rm -rf settings stored fetched listing wanted present record sha256 rclone.log
 }
 
 # Process 1 ignores SIGTERM without a trap, and a trap waits for a foreground command. Its exit ends the others.

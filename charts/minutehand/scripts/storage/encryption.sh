@@ -6,10 +6,10 @@
 # Leaves the variables RCLONE_CRYPT_*, which make ":crypt:" the decrypted view of ./stored.
 # shellcheck shell=dash
 
-is_encrypted() { [ "$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; } # FILE
+last_passphrase=
+last_obscured=
 
-# Prints the encryption header and the first block, which is authenticated by itself.
-first_block() { rclone cat --count 65584 "$1" 2>rclone.log; } # OBJECT
+is_encrypted() { [ "$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; } # FILE
 
 # Fails if the variable has no usable passphrase.
 use_passphrase() { # VARIABLE
@@ -18,8 +18,12 @@ use_passphrase() { # VARIABLE
   [ -n "$passphrase" ] || return
   # rclone would use the first line only.
   [ "$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
-  RCLONE_CRYPT_PASSWORD=$(printf '%s\n' "$passphrase" | rclone obscure -)
-  export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
+  if [ "$passphrase" != "$last_passphrase" ] || [ -z "$last_obscured" ]; then
+    last_obscured=$(printf '%s\n' "$passphrase" | rclone obscure -)
+    last_passphrase=$passphrase
+  fi
+  export RCLONE_CRYPT_PASSWORD="$last_obscured"
+  export RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
   # The storage's Secret must not change or weaken the encryption.
   unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
 }

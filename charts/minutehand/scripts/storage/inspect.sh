@@ -35,10 +35,8 @@ was_rewritten() { # SUFFIX
 differs() { # SUFFIX CHECKSUM
   local suffix="$1" expected="$2" actual
   [ -n "$expected" ] || return
-  # A pipeline loses the status of its first command, so a file keeps it.
-  rm -f unread
-  actual=$({ rclone cat "$object$suffix" 2>rclone.log || : >unread; } | checksum)
-  if [ -e unread ]; then
+  read_checksums "$name$suffix"
+  if ! actual=$(stored_checksum "$name$suffix"); then
     handle_failed_read
     return 1
   fi
@@ -47,7 +45,7 @@ differs() { # SUFFIX CHECKSUM
 
 lacks_passphrase() {
   if grep -q '"encrypted":false[^}]*}$' record; then return 1; fi
-  if ! first_block "$object" >stored/head; then
+  if ! read_first_block "$name" stored/head; then
     handle_failed_read
     return 1
   fi
@@ -59,8 +57,9 @@ inspect() { # SIZE CHECKSUM DEPTH
   local size="${1#-}" sum="${2#-}" depth="$3" roles_sum
   state=M
   exists "" || return 0
+  expect_transfer "$(listed_size "")"
   : >record
-  if exists .json; then rclone cat "$object.json" >record 2>rclone.log || handle_failed_read; fi
+  if exists .json; then read_file "$name.json" record || handle_failed_read; fi
   roles_sum=$(record_field rolesChecksum)
   if [ -n "$roles_sum" ] && ! exists .roles; then return 0; fi
 
@@ -85,13 +84,17 @@ inspect() { # SIZE CHECKSUM DEPTH
 
 # Calls the function with the state and the URI of each artifact. ADVICE is for a URI that this pod cannot reach.
 inspect_all() { # FUNCTION [ADVICE]
-  local callback="$1" advice="${2:-}" listed='' size sum depth address
+  local callback="$1" advice="${2:-}" listed='' records size sum depth address
   states=
   printf '%s\n' "$ARTIFACTS" >artifacts
+  records=$(sed 's|.*/||; s/$/.json/' artifacts)
   while read -r size sum depth address <&3; do
     [ -n "$address" ] || continue
     locate "$address" "$advice"
-    if [ "$directory" != "$listed" ]; then list_directory; fi
+    if [ "$directory" != "$listed" ]; then
+      list_directory
+      prefetch "$records"
+    fi
     listed=$directory
     was_read=true
     inspect "$size" "$sum" "$depth"

@@ -70,7 +70,8 @@ print_other_writer() { # WRITER URI
   [ -n "$writer" ] || return 0
   records_since "$file" >later
   [ -s later ] || return 0
-  own=$(rclone cat "$directory$file" 2>/dev/null) || return 0
+  read_file "$file" own-record || return 0
+  own=$(cat own-record)
   [ "$(plain_field writer "$own")" = "$writer" ] || return 0
   pattern=$(run_pattern "$(plan_in "$own")")
   { grep -E "$pattern" later || true; grep -vE "$pattern" later || true; } |

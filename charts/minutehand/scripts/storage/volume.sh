@@ -6,7 +6,7 @@
 
 make_directory() {
   local mode
-  run_rclone write mkdir "$directory"
+  mkdir -p "$directory" 2>/dev/null || run_rclone write mkdir "$directory"
   mode=$(stat -Lc %A "$VOLUME")
   # Only the directory's owner can change it, and some file systems have no modes. The upload reports a denial.
   case $mode in ?????w*) chmod g+w "$directory" 2>/dev/null || true ;; esac
