@@ -105,14 +105,14 @@ run_rclone() { # ACTION RCLONE_ARGUMENT...
   rclone "$@" 2>rclone.log || fail_to "$action"
 }
 
-as_checksum() { sed 's/^/sha256:/; s/ .*//' | grep .; }
-
 # Prints "sha256:HEX", or fails. rclone is several times faster than BusyBox's sha256sum, but for a small file,
 # sha256sum ends before rclone has started. The Secret's settings must not change the output.
 file_checksum() { # FILE
+  local line
   if is_small "$1"; then
-    sha256sum <"$1" | as_checksum
+    line=$(sha256sum <"$1") || return
   else
-    env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - <"$1" | as_checksum
+    line=$(env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - <"$1") || return
   fi
+  [ -n "$line" ] && echo "sha256:${line%% *}"
 }

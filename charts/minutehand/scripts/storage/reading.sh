@@ -62,5 +62,12 @@ read_checksums() { # NAME...
 
 # Prints "sha256:HEX", or fails if the file was not read.
 stored_checksum() { # NAME
-  FILE=$1 awk 'substr($0, 67) == ENVIRON["FILE"] { print "sha256:" $1; found = 1 } END { exit !found }' checksums
+  local sum file
+  while read -r sum file; do
+    if [ "$file" = "$1" ]; then
+      echo "sha256:$sum"
+      return 0
+    fi
+  done <checksums
+  return 1
 }
