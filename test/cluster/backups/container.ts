@@ -1,8 +1,9 @@
-import { readFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { chmod, copyFile, link, mkdir, mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa, execaSync } from 'execa';
+import { preparedDirectory } from '#test/support/prepared-directory.ts';
 import { locate, PATH, UNPRIVILEGED } from './services.ts';
 
 type KeyRef = { name: string; key: string };
@@ -56,18 +57,17 @@ export interface Image {
   readonly signal?: AbortSignal;
 }
 
-/** rclone starts sooner with the test run's limit of threads, and if it collects garbage less often. */
-const GO_SETTINGS = { GOGC: '800', GOMAXPROCS: process.env['GOMAXPROCS'] };
+/** If /tmp is a mount already, it stays writable when the root becomes read-only. */
+const IS_TMP_MOUNTED = statSync(tmpdir()).dev !== statSync(dirname(tmpdir())).dev;
 
 /** Makes the mounts of a container, then runs its command. Arguments: TEMPORARY PASSWD HOSTS [READ_ONLY...] -- COMMAND... */
 const MOUNT = `
-  mount --rbind "$1" "$1"
+  [ -z "$1" ] || mount --rbind "$1" "$1"
   [ -z "$2" ] || mount --bind "$2" /etc/passwd
   [ -z "$3" ] || mount --bind "$3" /etc/hosts
   shift 3
   while [ "$1" != -- ]; do
-    [ "$1" = / ] || mount --bind "$1" "$1"
-    mount -o remount,bind,ro "$1"
+    if [ "$1" = / ]; then mount -o remount,bind,ro /; else mount -o bind,ro "$1" "$1"; fi
     shift
   done
   shift
@@ -75,7 +75,7 @@ const MOUNT = `
   exec "$@"`;
 const isolated = (passwd: string, readOnly: string[], hosts = '') => [
   ...['unshare', '--mount', '--propagation', 'private', 'sh', '-ec', MOUNT, 'mount'],
-  ...[tmpdir(), passwd, hosts, ...readOnly, '--'],
+  ...[IS_TMP_MOUNTED ? '' : tmpdir(), passwd, hosts, ...readOnly, '--'],
 ];
 
 /** Whether containers get their own mounts, which needs root. Otherwise they see the host's files as they are. */
@@ -121,6 +121,17 @@ function filesOf({ secret, downwardAPI }: Volume, { annotations = {} }: PodSpec,
   ]);
 }
 
+/** Returns the directory, to which only its owner can write. */
+function writeFiles(directory: string, files: string[][]): string {
+  mkdirSync(directory, { recursive: true });
+  chmodSync(directory, 0o755);
+  for (const [name, text] of files) {
+    mkdirSync(dirname(join(directory, name)), { recursive: true });
+    writeFileSync(join(directory, name), text);
+  }
+  return directory;
+}
+
 /** Returns the directory of each volume, except for an emptyDir. */
 async function makeVolumes(spec: PodSpec, root: string, secrets: Secrets, claims: Claims) {
   const directories: Record<string, string> = {};
@@ -132,21 +143,23 @@ async function makeVolumes(spec: PodSpec, root: string, secrets: Secrets, claims
     }
     const files = filesOf(volume, spec, secrets);
     if (files === undefined) continue;
-    directories[volume.name] = join(root, volume.name);
-    await mkdir(directories[volume.name]);
-    for (const [name, text] of files) {
-      const path = join(directories[volume.name], name);
-      await mkdir(dirname(path), { recursive: true });
-      await writeFile(path, text);
-    }
+    // Most pods have the same scripts as many others.
+    directories[volume.name] = volume.downwardAPI
+      ? await preparedDirectory(JSON.stringify(files), root, async (shared) => writeFiles(shared, files))
+      : writeFiles(join(root, volume.name), files);
   }
   return directories;
 }
 
-function mountsOf({ volumeMounts = [] }: Container, directories: Record<string, string>) {
+function mountsOf({ volumeMounts = [] }: Container, directories: Record<string, string>, claims: Claims) {
   return volumeMounts
     .filter(({ name }) => name in directories)
-    .map(({ name, mountPath, readOnly = false }) => ({ mountPath, directory: directories[name], readOnly }));
+    .map(({ name, mountPath, readOnly = false }) => ({
+      mountPath,
+      directory: directories[name],
+      readOnly,
+      isClaim: Object.values(claims).includes(directories[name]),
+    }));
 }
 type Mounts = ReturnType<typeof mountsOf>;
 
@@ -201,7 +214,10 @@ async function runContainer(
   const { path = PATH, hasPasswdEntry = true }: Image = isStorage
     ? { path: await rcloneImage(root), hasPasswdEntry: false }
     : image;
-  const readOnly = mounts.filter((one) => one.readOnly).map((one) => one.directory);
+  // Each mount starts a process, and only root can write to the other volumes.
+  const readOnly = mounts
+    .filter((one) => one.readOnly && (one.isClaim || image.hasOwnUsers))
+    .map((one) => one.directory);
   if (container.securityContext?.readOnlyRootFilesystem) readOnly.push('/');
   const mounting = HAS_MOUNTS ? isolated(hasPasswdEntry ? '' : '/dev/null', readOnly, image.hosts) : [];
   const user = container.securityContext?.runAsUser;
@@ -209,27 +225,26 @@ async function runContainer(
     ? ['setpriv', `--reuid=${user}`, `--regid=${user}`, '--clear-groups']
     : UNPRIVILEGED;
   const hasOwnPids = HAS_MOUNTS && image.signal !== undefined;
-  const child = execa(
-    'env',
-    [...(hasOwnPids ? AS_PROCESS_1 : []), ...mounting, ...asUser, 'env', `PATH=${path}`, ...words],
-    {
-      cwd: image.work ?? join(root, 'work'),
-      env: {
-        PATH,
-        HOME: hasPasswdEntry ? root : '/',
-        HOSTNAME: image.hostname,
-        TERMINATION_LOG: log,
-        ...(isStorage && GO_SETTINGS),
-        ...(!image.isPatient && { CONNECT_WAIT_SECONDS: '0' }),
-        ...variables,
-      },
-      extendEnv: false,
-      reject: false,
-      all: true,
-      stdin: 'ignore',
-      detached: image.signal !== undefined,
+  const prefix = [...(hasOwnPids ? AS_PROCESS_1 : []), ...mounting, ...asUser];
+  const [program, ...args] = [...prefix, 'env', `PATH=${path}`, ...words];
+  const child = execa(program, args, {
+    cwd: image.work ?? join(root, 'work'),
+    env: {
+      PATH,
+      HOME: hasPasswdEntry ? root : '/',
+      HOSTNAME: image.hostname,
+      TERMINATION_LOG: log,
+      // Go programs start sooner with the test run's limit of threads.
+      GOMAXPROCS: process.env['GOMAXPROCS'],
+      ...(!image.isPatient && { CONNECT_WAIT_SECONDS: '0' }),
+      ...variables,
     },
-  );
+    extendEnv: false,
+    reject: false,
+    all: true,
+    stdin: 'ignore',
+    detached: image.signal !== undefined,
+  });
   const kill = () =>
     image.signal.reason === 'SIGTERM'
       ? process.kill(hasOwnPids ? onlyChildOf(child.pid) : child.pid, stopSignalOf(container))
@@ -257,7 +272,7 @@ export async function runContainers(spec: PodSpec, secrets: Secrets, claims: Cla
     const directories = await makeVolumes(spec, root, secrets, claims);
     const results = [];
     for (const container of [...(spec.initContainers ?? []), ...spec.containers]) {
-      const mounts = mountsOf(container, directories);
+      const mounts = mountsOf(container, directories, claims);
       const securityContext = { runAsUser: spec.securityContext?.runAsUser, ...container.securityContext };
       const result = await runContainer(
         { ...container, securityContext },

@@ -18,20 +18,36 @@ import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { fails, passes } from '#test/system/strategies/stored-dumps.ts';
 import { documentedCommands } from './contract.ts';
 import { refusing } from './refusals.ts';
-import { ChartSite } from './site.ts';
+import { ChartSite, chartObjects } from './site.ts';
 
 describeWith(['helm', 'rclone', 'busybox'], "a user's own command class", async () => {
   const { directory } = await suiteResources();
-  const setupOf = (parameters) => ({
-    className: 'tally',
-    values: { classes: { tally: { type: 'command', image: 'tally:2', parameters } } },
+  const valuesWith = (parameters) => ({
+    classes: { tally: { type: 'command', image: 'tally:2', parameters } },
   });
+  const classOf = async (parameters) =>
+    (await chartObjects(valuesWith(parameters))).find(({ metadata }) => metadata.name === 'tally');
+  const bare = await classOf({});
+  /** Adds the parameters as the chart would, because each rendering costs more than a backup. */
+  function setupOf(parameters) {
+    const strategies = bare.spec.strategies.map((one) => ({
+      ...one,
+      parameters: { ...one.parameters, ...parameters },
+    }));
+    return { className: 'tally', values: valuesWith({}), objects: [{ ...bare, spec: { strategies } }] };
+  }
   async function backedUp(parameters) {
     const site = await ChartSite.open(setupOf(parameters), await directory());
     expect(await site.take()).toMatchObject(passes());
     return site;
   }
   const MISTAKEN = { dump: 'echo data', restore: 'echo mistaken >&2; false', test: 'false' };
+
+  test('the chart passes the parameters of a class on as they are', async () => {
+    const dump = `echo "$DATA_PATH" '{{ a }} ä}\\\t' |\n  gzip >>"$CONTENTS" && : <&2`;
+    const parameters = { ...MISTAKEN, dump, atomic: 'true' };
+    expect([await classOf(parameters)]).toEqual(setupOf(parameters).objects);
+  });
 
   test('corrected restore and test commands reach a stored Backup, also without its Plan', async () => {
     const site = await backedUp(MISTAKEN);

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { parseAllDocuments } from 'yaml';
+import { parse } from 'yaml';
 import { restorePointOf } from '#backups/restore/restore-point.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -41,13 +41,18 @@ export function statefulSet(storage?: string, container: object = {}): KubeObjec
 }
 
 const charts = new Map<string, KubeObject[]>();
+/** Most objects are the same for all values, and parsing them takes as long as Helm does. */
+const documents = new Map<string, KubeObject>();
 
 /** The chart's classes and strategies, with the claim "backups" as their storage. */
 export async function chartObjects(values: object = {}): Promise<KubeObject[]> {
   const text = JSON.stringify({ backups: { claim: 'backups', ...values } });
   if (!charts.has(text)) {
     const rendered = await helmChart(['template', '--show-only=templates/backups.yaml', 'minutehand'], text);
-    const objects = parseAllDocuments(rendered).map((one) => one.toJS());
+    const objects = rendered
+      .split(/^---$/m)
+      .slice(1)
+      .map((one) => documents.getOrInsertComputed(one.trim(), () => parse(one)));
     charts.set(
       text,
       objects.filter(({ kind }) => kind.includes('Backup')),

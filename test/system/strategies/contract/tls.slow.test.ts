@@ -16,7 +16,7 @@ import { type Role, type Subject, succeeds } from './contract.ts';
 import { prepareShop } from './mysql-engine.ts';
 import { type Format, imagePath, MISSING_MYSQL, type Server, startServer } from './mysql-server.ts';
 import { Database, OWNER } from './postgres.ts';
-import { prepareServer } from './redis.ts';
+import { prepareServer, type RedisSubject } from './redis.ts';
 import { ChartSite } from './site.ts';
 
 type Directory = () => Promise<string>;
@@ -47,19 +47,16 @@ function open({ setup }: Subject, keys: Keys, storage: string, others: Record<st
   return ChartSite.open({ ...setup, secrets }, storage);
 }
 
-async function expectRoundTrip(subject: Subject, site: ChartSite) {
-  succeeds(await site.take());
-  const original = await subject.state();
-  await subject.change();
-  succeeds(await site.restoreNewest());
-  expect(await subject.state()).toEqual(original);
-}
-
 /** @param prepare returns a server that accepts only TLS, or one that has no TLS */
 function describeTls(prepare: (hasTls: boolean) => Promise<Subject>, directory: Directory) {
   test('1, 3, 4: a server that requires TLS is backed up and restored with its CA', async () => {
     const subject = await prepare(true);
-    await expectRoundTrip(subject, await open(subject, WITH_CA, await directory()));
+    const site = await open(subject, WITH_CA, await directory());
+    succeeds(await site.take());
+    const original = await subject.state();
+    await subject.change();
+    succeeds(await site.restoreNewest());
+    expect(await subject.state()).toEqual(original);
   });
 
   test('a server that requires TLS is backed up without a CA', async () => {
@@ -112,18 +109,17 @@ describeWith(['helm'], 'PostgreSQL over TLS', () => {
       });
     });
 
-    test.each([{ PGSSLMODE: 'require' }, { DB_CA_FILE: '' }])(
-      '%j in the restore Secret wins over a CA that does not match',
-      async (keys) => {
-        const db = await Database.on(secure, ADMINISTRATOR, 'CREATE TABLE item()');
-        const site = await open(db, {}, await directory());
-        succeeds(await site.take());
-        site.setup.secrets.db['ca.crt'] = OTHER_CA.cert;
-        expect((await site.restoreNewest()).message).toMatch(/TLS handshake failed.*was not changed/);
+    test('PGSSLMODE or DB_CA_FILE in the restore Secret wins over a CA that does not match', async () => {
+      const db = await Database.on(secure, ADMINISTRATOR, 'CREATE TABLE item()');
+      const site = await open(db, {}, await directory());
+      succeeds(await site.take());
+      site.setup.secrets.db['ca.crt'] = OTHER_CA.cert;
+      expect((await site.restoreNewest()).message).toMatch(/TLS handshake failed.*was not changed/);
+      for (const keys of [{ PGSSLMODE: 'require' }, { DB_CA_FILE: '' }]) {
         site.setup.secrets['db-restore'] = keys;
         succeeds(await site.restoreNewest());
-      },
-    );
+      }
+    });
   });
 });
 
@@ -170,6 +166,14 @@ describeWith(['mariadbd', 'mariadb-dump', 'helm'], 'MariaDB over TLS', async () 
   });
 });
 
+/** Valkey sends such a field only to a client that states its version, which takes a relay over TLS. */
+async function withExpiringField(subject: RedisSubject): Promise<RedisSubject> {
+  const expiry = () => subject.server.send('hpexpiretime hash3 fields 1 1');
+  await subject.server.send('hpexpireat hash3 4102444800123 fields 1 1');
+  expect(await expiry()).toContain('4102444800123');
+  return { ...subject, state: async () => `${await subject.state()}\n${await expiry()}` };
+}
+
 describeWith(['helm', 'openssl'], 'Redis and Valkey over TLS', () => {
   for (const spec of withRepetitions([VALKEY], [REDIS_7_ALPINE, VALKEY_ALPINE]))
     describeOn([spec], spec.name, async () => {
@@ -189,7 +193,7 @@ describeWith(['helm', 'openssl'], 'Redis and Valkey over TLS', () => {
         const command = `config set ${files} tls-auth-clients ${clientCertificates} tls-port ${port}`;
         expect(await subject.server.send(command)).toBe('OK');
         subject.secret.port = port;
-        return subject;
+        return spec === VALKEY ? withExpiringField(subject) : subject;
       }
       describeTls(prepare, site.directory);
 
@@ -200,13 +204,5 @@ describeWith(['helm', 'openssl'], 'Redis and Valkey over TLS', () => {
         const keys = { ...WITH_CA, 'tls.crt': SERVER.cert, 'tls.key': SERVER.key };
         succeeds(await (await open(subject, keys, await site.directory())).take());
       });
-
-      if (spec === VALKEY)
-        test('hash fields with an expiry are backed up and restored', async () => {
-          const subject = await prepare(true);
-          await subject.server.send('hpexpireat hash3 4102444800123 fields 1 1');
-          await expectRoundTrip(subject, await open(subject, WITH_CA, await site.directory()));
-          expect(await subject.server.send('hpexpiretime hash3 fields 1 1')).toContain('4102444800123');
-        });
     });
 });
