@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { IS_LONG, matrix } from '#test/support/test-length.ts';
-import { ALL_WRITE_FAULTS, type Cell, cellsOf } from './fault-matrix/cells.ts';
+import { ALL_WRITE_FAULTS, type Cell, cellsOf, rotated } from './fault-matrix/cells.ts';
 import { type Baseline, runBaseline, runCell, runWithExpiredList } from './fault-matrix/matrix.ts';
 import { allScenarioTicks, type ScenarioTick } from './fault-matrix/scene.ts';
 import { type ProxiedServer, startProxiedServer } from './fault-matrix/stage.ts';
@@ -8,7 +8,9 @@ import { type ProxiedServer, startProxiedServer } from './fault-matrix/stage.ts'
 const LONG_MS = 1_800_000;
 
 let stage: ProxiedServer;
-let runs: readonly Baseline[] = [];
+const firsts: Baseline[] = [];
+/** The other ticks of each pattern. Only a long run has them, with one fault for each write. */
+const repeats: Baseline[] = [];
 let cells: readonly Cell<Baseline>[] = [];
 let all: readonly ScenarioTick[] = [];
 
@@ -20,10 +22,10 @@ function distinct(scenes: readonly ScenarioTick[]): readonly ScenarioTick[] {
 beforeAll(async () => {
   stage = await startProxiedServer();
   all = await allScenarioTicks();
-  const found: Baseline[] = [];
-  for (const scene of IS_LONG ? all : distinct(all)) found.push(await runBaseline(stage, scene));
-  runs = found;
-  cells = cellsOf(runs);
+  const scenes = new Set(distinct(all));
+  for (const scene of IS_LONG ? all : scenes)
+    (scenes.has(scene) ? firsts : repeats).push(await runBaseline(stage, scene));
+  cells = [...cellsOf(firsts), ...cellsOf(repeats, rotated)];
 }, LONG_MS);
 
 afterAll(() => stage.close());
@@ -56,7 +58,8 @@ describe('recovery from expired lists', () => {
     async (what, repeat) => {
       const wrong: string[] = [];
       let expired = 0;
-      for (const [run] of matrix(runs, EXPIRIES).filter(([, [name]]) => name === what)) {
+      const pairs = [...matrix(firsts, EXPIRIES), ...rotated(repeats, EXPIRIES)];
+      for (const [run] of pairs.filter(([, [name]]) => name === what)) {
         const problems = await runWithExpiredList(stage, run, repeat);
         if (problems !== undefined) expired += 1;
         if ((problems ?? []).length > 0) wrong.push(`${run.scene.name}: ${problems?.join('; ')}`);

@@ -1,3 +1,4 @@
+import { SEED } from '#test/support/seed.ts';
 import { matrix } from '#test/support/test-length.ts';
 import { WRITE_FAULTS } from './troubles.ts';
 
@@ -10,10 +11,18 @@ export interface Cell<Run> {
   readonly trouble: string;
 }
 
-/** Pairs the writes of the ticks with the faults: each at least once, and in a long run every pair. */
-export function cellsOf<Run extends { readonly writes: number }>(runs: readonly Run[]): readonly Cell<Run>[] {
+/** Gives each row one column. The seed turns the pairs, so the weekly runs meet the others. */
+export function rotated<Row, Column>(rows: readonly Row[], columns: readonly Column[]): [Row, Column][] {
+  return rows.map((row, index) => [row, columns[(index + Math.abs(SEED)) % columns.length]]);
+}
+
+/** Pairs the writes of the ticks with the faults. By default each occurs at least once, and a long run has every pair. */
+export function cellsOf<Run extends { readonly writes: number }>(
+  runs: readonly Run[],
+  pair = matrix,
+): readonly Cell<Run>[] {
   const writes = runs.flatMap((run) =>
     Array.from({ length: run.writes }, (_, index) => ({ run, write: index + 1 })),
   );
-  return matrix(writes, Object.keys(WRITE_FAULTS)).map(([write, trouble]) => ({ ...write, trouble }));
+  return pair(writes, Object.keys(WRITE_FAULTS)).map(([write, trouble]) => ({ ...write, trouble }));
 }
