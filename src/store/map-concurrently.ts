@@ -20,6 +20,7 @@ export async function mapLimited<Item, Result>(
   atOnce: number | GrowingLimit,
   work: (item: Item, index: number) => Promise<Result>,
 ): Promise<readonly Result[]> {
+  if (items.length === 0) return [];
   const { first, later } = typeof atOnce === 'number' ? { first: atOnce, later: atOnce } : atOnce;
   const limit = pLimit(first);
   const results: Result[] = new Array(items.length);

@@ -216,13 +216,24 @@ function configFindings(schema: z.core.$ZodType, issue: z.core.$ZodIssue, value:
   return [{ path, what: reported.what, fix: isSection ? known : reported.fix }];
 }
 
+let built: (Registry & { readonly schema: ReturnType<typeof configSchema> }) | undefined;
+
+/** Building the schema takes longer than deciding a small tick, and a process can read many configurations. */
+function schemaFor({ kinds, drivers, forecastRecords }: Registry): ReturnType<typeof configSchema> {
+  if (built?.kinds !== kinds || built.drivers !== drivers || built.forecastRecords !== forecastRecords) {
+    const registry = { kinds, drivers, forecastRecords };
+    built = { ...registry, schema: configSchema(registry) };
+  }
+  return built.schema;
+}
+
 /** Validates configuration data, and locates each error in the source. */
 export function readConfigData(
   registry: Registry,
   value: JsonObject,
   placeOf: (path: FieldPath) => Place,
 ): ReadConfig {
-  const schema = configSchema(registry);
+  const schema = schemaFor(registry);
   const { data, error } = schema.safeParse(value);
   // A duration without a unit must not stop the ticks.
   for (const path of error?.issues.map(pathOf) ?? []) {
