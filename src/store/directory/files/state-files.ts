@@ -1,7 +1,16 @@
 // Node loads `promises` on first use, so a command without a state directory starts sooner.
 
-import { constants, promises as fs } from 'node:fs';
-import type { FileHandle } from 'node:fs/promises';
+import {
+  closeSync,
+  constants,
+  promises as fs,
+  fstatSync,
+  lstatSync,
+  openSync,
+  readdirSync,
+  readSync,
+  realpathSync,
+} from 'node:fs';
 import { decodeText } from '#core/text/decode-text.ts';
 import { codeOf, fileError } from './file-error.ts';
 
@@ -48,24 +57,22 @@ const MAX_BYTES = 16 * 1024 * 1024;
 const FLAGS = constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOCTTY;
 
 /** Reports a broken symbolic link as an error rather than as a missing file. */
-async function openThere(path: string): Promise<FileHandle> {
+function openThere(path: string): number {
   try {
-    return await fs.open(path, FLAGS);
+    return openSync(path, FLAGS);
   } catch (error) {
-    const isLink = await fs.readlink(path).then(
-      () => true,
-      () => false,
-    );
-    throw codeOf(error) === 'ENOENT' && isLink ? fileError('ENOLINK', path) : error;
+    const isBroken =
+      codeOf(error) === 'ENOENT' && lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink();
+    throw isBroken ? fileError('ENOLINK', path) : error;
   }
 }
 
 /** Does not trust the reported size: a file may grow, and files in /proc report 0. */
-async function readUpTo(file: FileHandle, size: number, path: string): Promise<Uint8Array> {
+function readUpTo(file: number, size: number, path: string): Uint8Array {
   let buffer = Buffer.allocUnsafe(size + 1);
   let length = 0;
   for (;;) {
-    const { bytesRead } = await file.read(buffer, length, buffer.length - length, null);
+    const bytesRead = readSync(file, buffer, length, buffer.length - length, null);
     if (bytesRead === 0) return buffer.subarray(0, length);
     length += bytesRead;
     if (length > MAX_BYTES) throw fileError('EFBIG', path);
@@ -73,8 +80,8 @@ async function readUpTo(file: FileHandle, size: number, path: string): Promise<U
   }
 }
 
-async function readRegular(file: FileHandle, path: string): Promise<Uint8Array> {
-  const stats = await file.stat();
+function readRegular(file: number, path: string): Uint8Array {
+  const stats = fstatSync(file);
   if (stats.isDirectory()) throw fileError('EISDIR', path);
   if (!stats.isFile()) throw fileError('EFTYPE', path);
   if (stats.size > MAX_BYTES) throw fileError('EFBIG', path);
@@ -87,15 +94,20 @@ async function readRegular(file: FileHandle, path: string): Promise<Uint8Array> 
  * (broken link)
  */
 export async function readText(path: string): Promise<string> {
-  const file = await openThere(path);
-  return decodeText(await readRegular(file, path).finally(() => file.close()));
+  const file = openThere(path);
+  try {
+    return decodeText(readRegular(file, path));
+  } finally {
+    closeSync(file);
+  }
 }
 
+/** The reads are synchronous, because the five trips to the thread pool cost more than reading a small file. */
 export const nodeFileSystem: StateFiles = {
   read: readText,
-  realPath: (path) => fs.realpath(path),
+  realPath: async (path) => realpathSync.native(path),
   list: async (path) => {
-    const entries = await fs.readdir(path, { withFileTypes: true });
+    const entries = readdirSync(path, { withFileTypes: true });
     return entries.map((entry) => ({ name: entry.name, isDirectory: entry.isDirectory() }));
   },
   writeNew,
