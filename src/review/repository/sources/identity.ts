@@ -1,6 +1,6 @@
 import { type Checkout, joinPaths } from '#review/repository/files/checkout.ts';
 import { withoutComments } from '#review/repository/files/text-search.ts';
-import { runGit } from '#source/git/git.ts';
+import { type GitOutput, runGit } from '#source/git/git.ts';
 import { normalizeUrl } from './remote.ts';
 
 /** The URLs and revisions by which Flux and Argo CD objects refer to the repository that is being read. */
@@ -17,14 +17,17 @@ const BOOTSTRAP_NAME = /\bname: *["']?flux-system\b/;
 const URL_FIELD = /\burl"?: *(?:&\S+ +)?["']?(\w[^\s"',}]+)/g;
 const REPO_URL_FIELD = /\brepoURL"?: *(?:&\S+ +)?["']?(\w[^\s"',}]+)/g;
 
-export async function gitLines(args: readonly string[], cwd: string): Promise<readonly string[]> {
-  const output = await runGit(args, { cwd });
+function linesOf(output: GitOutput): readonly string[] {
   return output.ok
     ? new TextDecoder()
         .decode(output.stdout)
         .split(/[\n\0]/)
         .filter(Boolean)
     : [];
+}
+
+export async function gitLines(args: readonly string[], cwd: string): Promise<readonly string[]> {
+  return linesOf(await runGit(args, { cwd }));
 }
 
 /** A pipeline checks out the tip of a pull request, or its merge with the base, without a current branch. */
@@ -34,18 +37,18 @@ async function branchesAtHead(directory: string): Promise<readonly string[]> {
       ['for-each-ref', '--format=%(refname:short)', `--points-at=${commit}`, 'refs/remotes/origin'],
       directory,
     );
-  const current = await gitLines(['symbolic-ref', '--short', 'HEAD'], directory);
-  if (current.length > 0) return current;
   const own = await list('HEAD');
   return own.length > 0 ? own : list('HEAD^2');
 }
 
 /** The remotes, the default branch and the current branch of a clone. */
 export async function identityOfClone(directory: string): Promise<Identity> {
+  const current = await runGit(['symbolic-ref', '--short', 'HEAD'], { cwd: directory });
+  if (!current.ok && current.message.includes('not a git repository')) return { urls: [], revisions: [] };
   const [remotes, ...branches] = await Promise.all([
     gitLines(['config', '--get-regexp', '^remote\\..*\\.url$'], directory),
     gitLines(['symbolic-ref', '--short', 'refs/remotes/origin/HEAD'], directory),
-    branchesAtHead(directory),
+    current.ok ? linesOf(current) : branchesAtHead(directory),
   ]);
   return { urls: remotes.map((line) => line.replace(/^\S+ /, '')), revisions: branches.flat() };
 }
