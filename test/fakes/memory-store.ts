@@ -2,7 +2,7 @@ import type { LabelledReference, LiveObject, LiveReference } from '#core/kind/dr
 import type { Precondition } from '#core/model/change.ts';
 import { NOT_IN_THIS_TICK, restrictToNamespaces } from '#core/model/observed.ts';
 import { type FieldValue, hasFieldValue } from '#core/object/field-value.ts';
-import { compareKeys, keyId, keyOf, keyText } from '#core/object/key.ts';
+import { compareSources, keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { JsonObject, KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -20,6 +20,7 @@ import {
   save,
   seed,
   setSpecField,
+  sortedObjects,
   typeId,
 } from '#test/fakes/memory-world.ts';
 
@@ -91,17 +92,11 @@ interface Scene extends StoredObjects {
 
 const DEFAULT_NOW = 1_767_225_600 as Instant;
 
-function sortedByKey(entries: readonly SourcedObject[]): SourcedObject[] {
-  const keyed = entries.map((entry) => ({ entry, key: keyOf(entry.object) }));
-  keyed.sort((a, b) => compareKeys(a.key, b.key));
-  return keyed.map(({ entry }) => entry);
-}
-
 function listType(scene: Scene, type: ResourceType): Listing {
   const instead = scene.listings.get(typeId(type));
   if (instead !== undefined) return instead;
   applyDefaultNamespace(scene, type);
-  return { state: 'read', objects: sortedByKey(entriesOf(scene, type)) };
+  return { state: 'read', objects: entriesOf(scene, type).sort(compareSources) };
 }
 
 /** Filters a list like a server that supports every field selector. */
@@ -167,7 +162,7 @@ type Knobs = Omit<MemoryStore, keyof Store>;
 function knobsOf(scene: Scene): Knobs {
   return {
     writes: () => [...scene.writes],
-    objects: () => sortedByKey([...scene.entries.values()]).map(({ object }) => object),
+    objects: () => sortedObjects(scene),
     failWrite: (nth, failure) => addFault(scene, nth, { failure }),
     crashBeforeWrite: (nth) => addFault(scene, nth, { crash: 'before' }),
     crashAfterWrite: (nth) => addFault(scene, nth, { crash: 'after' }),

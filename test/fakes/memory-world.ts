@@ -1,5 +1,5 @@
 import type { Precondition } from '#core/model/change.ts';
-import { keyId, keyOf, keyText } from '#core/object/key.ts';
+import { compareKeys, compareSources, keyId, keyOf, keyText } from '#core/object/key.ts';
 import type {
   Json,
   JsonObject,
@@ -9,7 +9,7 @@ import type {
   SourcedObject,
 } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
-import type { ResourceType } from '#core/object/resource.ts';
+import { groupOf, type ResourceType } from '#core/object/resource.ts';
 import { withSpecField } from '#core/object/spec-field.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { withAnnotations } from '#store/directory/annotations.ts';
@@ -34,9 +34,25 @@ export function entriesOf(
   world: StoredObjects,
   { group, kind }: Pick<ResourceType, 'group' | 'kind'>,
 ): SourcedObject[] {
-  return [...world.entries.values()].filter(
-    ({ object }) => object.kind === kind && keyOf(object).group === group,
-  );
+  const found: SourcedObject[] = [];
+  for (const entry of world.entries.values())
+    if (entry.object.kind === kind && groupOf(entry.object.apiVersion) === group) found.push(entry);
+  return found;
+}
+
+const sortedLists = new WeakMap<StoredObjects, { version: number; objects: readonly KubeObject[] }>();
+
+/** Every object, sorted by key. Simulations ask for them far more often than they write. */
+export function sortedObjects(world: StoredObjects): KubeObject[] {
+  const { entries, version } = world;
+  const known = sortedLists.get(world);
+  // Only a deletion leaves the version as it is.
+  if (known?.version === version && known.objects.length === entries.size) return known.objects.slice();
+  const objects = Array.from(entries.values())
+    .sort((a, b) => compareSources(a, b) || compareKeys(keyOf(a.object), keyOf(b.object)))
+    .map(({ object }) => object);
+  sortedLists.set(world, { version, objects });
+  return objects.slice();
 }
 
 export function failed(kind: FailureKind, message: string): WriteResult {
@@ -51,11 +67,9 @@ export function save(
   world.version += 1;
   const metadata: Metadata = { ...object.metadata, resourceVersion: String(world.version) };
   const saved = frozenCopy({ ...object, metadata });
-  const place = placeOf ?? world.entries.get(keyId(keyOf(saved)))?.placeOf;
-  world.entries.set(keyId(keyOf(saved)), {
-    object: saved,
-    ...(place === undefined ? {} : { placeOf: place }),
-  });
+  const id = keyId(keyOf(saved));
+  const place = placeOf ?? world.entries.get(id)?.placeOf;
+  world.entries.set(id, place === undefined ? { object: saved } : { object: saved, placeOf: place });
   return saved;
 }
 

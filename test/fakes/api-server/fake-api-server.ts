@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage, type OutgoingHttpHeaders, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { compareKeys, keyId, keyOf, keyText } from '#core/object/key.ts';
+import { keyId, keyText } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { type Answer, RequestRejected } from '#test/fakes/api-server/answer.ts';
@@ -9,7 +9,13 @@ import { stampEntries } from '#test/fakes/api-server/managed-fields.ts';
 import type { FakeApiServerOptions } from '#test/fakes/api-server/options.ts';
 import { servedKinds } from '#test/fakes/api-server/route.ts';
 import type { ServerState } from '#test/fakes/api-server/scene.ts';
-import { applyDefaultNamespace, type StoredObjects, save, seed } from '#test/fakes/memory-world.ts';
+import {
+  applyDefaultNamespace,
+  type StoredObjects,
+  save,
+  seed,
+  sortedObjects,
+} from '#test/fakes/memory-world.ts';
 
 export interface SeenRequest {
   readonly method: string;
@@ -126,10 +132,7 @@ function newScene(state: Pick<State, 'options' | 'lists'>, objects: readonly Kub
 
 function knobsOf(state: State, seen: SeenRequest[]): Omit<FakeApiServer, 'url' | 'close'> {
   return {
-    objects: () =>
-      [...state.scene.world.entries.values()]
-        .map(({ object }) => object)
-        .sort((a, b) => compareKeys(keyOf(a), keyOf(b))),
+    objects: () => sortedObjects(state.scene.world),
     requests: () => [...seen],
     edit: (key, change) => {
       const entry = state.scene.world.entries.get(keyId(key));

@@ -1,4 +1,4 @@
-import { compareKeys, keyOf } from '#core/object/key.ts';
+import { compareSources } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { type Answer, badRequest, failure, RequestRejected } from '#test/fakes/api-server/answer.ts';
@@ -11,7 +11,7 @@ import {
   type ServerState,
   type Snapshot,
 } from '#test/fakes/api-server/scene.ts';
-import { applyDefaultNamespace } from '#test/fakes/memory-world.ts';
+import { applyDefaultNamespace, entriesOf } from '#test/fakes/memory-world.ts';
 
 export function readObject(scene: ServerState, call: ParsedRequest): Answer {
   applyDefaultNamespace(scene.world, call.kind.type);
@@ -55,14 +55,13 @@ function select({ world }: ServerState, { kind, access, query }: ParsedRequest):
   applyDefaultNamespace(world, type);
   const isSelected = selectorOf(kind, query.get('fieldSelector') ?? '');
   const isLabelled = labelSelectorOf(query.get('labelSelector') ?? '');
-  const items = [...world.entries.values()]
+  const items = entriesOf(world, type)
+    .sort(compareSources)
     .map(({ object }) => object)
     .filter((object) => {
-      const { group, kind: name, namespace } = keyOf(object);
-      const isHere = access.namespace === '' || access.namespace === namespace;
-      return group === type.group && name === type.kind && isHere && isSelected(object) && isLabelled(object);
-    })
-    .sort((a, b) => compareKeys(keyOf(a), keyOf(b)));
+      const isHere = access.namespace === '' || access.namespace === object.metadata.namespace;
+      return isHere && isSelected(object) && isLabelled(object);
+    });
   return { items, version: String(world.version) };
 }
 
