@@ -183,6 +183,7 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
   simulate: '--for 2h',
   suspend: 'cj/dump',
   resume: 'etcddefragpolicy/monthly-full',
+  mute: 'cj/dump --for 1h',
   adopt: 'etcddefragpolicy/nightly',
   verify: 'backup/sessions-29971680',
   import: 'backups --source BUCKET',
@@ -212,6 +213,8 @@ export async function commandFacts(run: Run): Promise<Facts> {
     `download backup/sessions-29971680 --source BUCKET ${CLUSTER}`,
     `delete backup/sessions-29971680 -n shop --source BUCKET --yes ${CLUSTER}`,
     `suspend -l app=dump -n shop ${CLUSTER}`,
+    `mute cj/dump --for 1h ${CLUSTER}`,
+    `run -l app=dump -n shop ${CLUSTER}`,
     `resume etcddefragpolicy monthly-full nightly -n vault-a ${CLUSTER}`,
   ]) {
     const now = line.startsWith('notify') ? '' : ` ${SITE_NOW}`;
@@ -322,6 +325,14 @@ const USES: Readonly<Record<string, readonly [values: string, input?: string, ar
   'resume --selector': ['app=dump', CLUSTER, '-n shop'],
   'suspend --all-namespaces': ['', CLUSTER, '-l app=dump'],
   'resume --all-namespaces': ['', CLUSTER, '-l app=dump'],
+  'mute --for': ['2h 0'],
+  'mute --until': ['2026-12-01T00:00:00Z', CLUSTER, 'cj/dump'],
+  'mute --all': ['', CLUSTER, '-n shop --for 1h'],
+  'mute --selector': ['app=dump', CLUSTER, '-n shop --for 1h'],
+  'mute --all-namespaces': ['', CLUSTER, '-l app=dump --for 1h'],
+  'run --selector': ['app=dump', CLUSTER, '-n shop'],
+  'run --all-namespaces': ['', CLUSTER, '-l app=dump'],
+  'coverage --suggest': ['', '-f data.yaml'],
   'restore --all': ['', CLUSTER, `-n shop --yes ${SITE_NOW}`],
   'restore --all-namespaces': ['', CLUSTER, `--all --yes ${SITE_NOW}`],
   'restore --before': ['2026-12-26T18:00:00Z', '-f in', `plan/sessions --yes ${SITE_NOW}`],
@@ -366,7 +377,7 @@ function linesFor(command: string, flag: string, help: readonly string[]): strin
   const listed = help.flatMap((fact) => (fact.startsWith(`${flag}=`) ? fact.slice(flag.length + 1) : []));
   const isOfSummary = command === 'notify' && !/^--(sink|config|output|no-color)$/.test(flag);
   const hasInput = isOfSummary || !/version|notify/.test(command);
-  const usual = /adopt|suspend|resume|import|download|delete/.test(command)
+  const usual = /adopt|suspend|resume|mute|import|download|delete/.test(command)
     ? CLUSTER
     : hasInput
       ? '-f in'

@@ -38,7 +38,7 @@ export async function eventsAfterUpgrade({ objects }: IncidentRecording): Promis
 export async function recordIncidents(simulate: typeof simulatedCluster): Promise<IncidentRecording> {
   const jobs = [nativeCronJob('hourly', '0 * * * *'), nativeCronJob('nightly', '0 0 * * *')];
   const { cluster, events } = await runTicks(simulate, jobs, every(HOUR, START + 40, 27));
-  const keys = events.map((one) => one.replace('trigger ', ''));
+  const keys = [...new Set(events)].map((one) => one.replace('trigger ', ''));
   assert.deepEqual(
     keys,
     jobs.map(({ metadata }) => `minutehand/prod/batch/CronJob/shop/${metadata.name}`),

@@ -14,7 +14,8 @@ import {
 import type { ChartSite } from '#test/system/strategies/contract/site.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { replay } from './binary-log.ts';
-import { unpacked } from './interfaces.ts';
+import { releasesWith, unpacked } from './interfaces.ts';
+import { type AccountsRecording, ENCRYPTION, LATITUDES } from './record-accounts.ts';
 import type { MysqlRecording } from './record-mysql.ts';
 import { openStoredBackups } from './stored-backups.ts';
 import { testedReleases } from './tested-releases.ts';
@@ -74,6 +75,21 @@ async function define(format: Format, release: string): Promise<void> {
     await putBack({ server, login: loginOf(server, user) }, `${result.message}`);
     expect(await server.state()).toEqual(changedState);
   });
+
+  if (releasesWith('accounts').includes(release))
+    test('its encrypted Backup brings back an account with its password, and exact FLOAT values', async () => {
+      const recording: AccountsRecording = unpacked(`${release}/accounts`);
+      await replay(server, []);
+      const secrets = { db: { ...recording[format].setup.secrets.db, port: server.port }, ...ENCRYPTION };
+      const changes = { secrets, image: { path: server.path } };
+      const site = await openStoredBackups(recording[format], await resources.directory(), changes);
+      succeeds(await site.restoreNewest());
+      const rows = await server.sql(
+        'SELECT lat * 1e0 FROM shop.places ORDER BY 1',
+        ...loginOf(server, 'wiki'),
+      );
+      expect(rows.split('\n').map(Number)).toEqual(LATITUDES.map(Math.fround));
+    });
 }
 
 for (const release of testedReleases('0.4.0')) {

@@ -55,6 +55,18 @@ const SITUATIONS: Readonly<Record<string, Situation>> = {
     replace: ['0 15 * * *', '0 9 * * *'],
     after: [`03 12:01 ${TICK}`, `03 15:00 ${TICK}`, `04 09:00 ${TICK}`],
   },
+  'a handed-over CronJob without a calendar, whose time an edit moves into the past': {
+    schedules: [{ name: 'report', cron: '0 15 * * *', group: '' }],
+    before: [`02 15:00 ${TICK}`, '02 15:10 finish', `03 12:00 ${TICK}`],
+    replace: ['0 15 * * *', '0 9 * * *'],
+    after: [`03 12:01 ${TICK}`, `03 15:00 ${TICK}`, `04 09:00 ${TICK}`],
+  },
+  'a handed-over CronJob without a calendar, whose time an edit moves to just after its run': {
+    schedules: [{ name: 'report', cron: '0 3 * * *', group: '' }],
+    before: [`02 03:00 ${TICK}`, '02 03:10 finish', `02 12:00 ${TICK}`],
+    replace: ['0 3 * * *', '0 9 * * *'],
+    after: [`02 12:01 ${TICK}`, `03 09:00 ${TICK}`],
+  },
   'a slot that is missed during the upgrade': {
     schedules: withCalendar({ cron: 'H H(12-15) * * *' }),
     before: [`02 16:00 ${TICK}`, '02 16:10 finish', `03 00:30 ${TICK}`],

@@ -1,12 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { type Calendar, slotsOf } from './calendars.ts';
-import { missingFacts, released, releasesWith, unpacked } from './interfaces.ts';
+import { missingFacts, released, releasesSince, releasesWith, unpacked } from './interfaces.ts';
 import { run } from './recordings.ts';
 import { play, type SchedulingRecording } from './scheduling.ts';
 
 /** A situation, the annotation that decides it, and the start of a fact that needs the annotation. */
 const CONTROLS = [
   ['a freeze without an end, which is then lifted', 'next-slot', 'starts '],
+  [
+    'a handed-over CronJob without a calendar, whose time an edit moves to just after its run',
+    'next-slot',
+    'starts ',
+  ],
   ['a busy concurrency group', 'concurrency-group', 'starts '],
   ['a follower whose Plan is still running', 'after', 'starts '],
   ["a follower whose predecessor's successful Job is gone", 'after-result', 'starts '],
@@ -28,9 +33,9 @@ const RECORDINGS = releasesWith('scheduling').flatMap((release) =>
   unpacked(`${release}/scheduling`).map((one: SchedulingRecording) => ({ ...one, release })),
 );
 
-/** The upgrade guide has this change: those releases left the day without a run. */
-const isMove = ({ situation }: SchedulingRecording) =>
-  situation === 'a slot that an edit moves into the past';
+/** Releases before 0.12.0 left that day without a run, so only their records count. */
+const isMove = ({ situation, release }) =>
+  situation === 'a slot that an edit moves into the past' && !releasesSince('0.12.0').includes(release);
 
 test.each(RECORDINGS.filter(isMove))(
   '$release: its record lets a moved slot run once',

@@ -153,3 +153,14 @@ a holiday that moves a business day into the past:
       applicationRef: { apiGroup: apps, kind: StatefulSet, name: orders }
       backupClassName: postgres
       schedule: { cron: "0 3 * * *" }
+a moved time that halves the gap:
+  replace: ["0 9 * * *", "0 15 * * *"]
+  base: |
+    apiVersion: batch/v1
+    kind: CronJob
+    metadata: { name: report, namespace: shop, annotations: { minutehand.dev/scheduler: minutehand } }
+    spec:
+      suspend: true
+      schedule: "0 9 * * *"
+      timeZone: Etc/UTC
+      jobTemplate: { spec: { template: { spec: { restartPolicy: Never, containers: [{ name: a, image: a }] } } } }

@@ -278,6 +278,16 @@ CronJob minutehand/minutehand-summary:
   - .spec.jobTemplate.spec.template.spec.volumes[].secret.secretName = given-sink-secret
   - .spec.jobTemplate.spec.template.spec.volumes[].secret.secretName = given-sinks-secret
   - .spec.jobTemplate.spec.template.spec.containers[].env[].valueFrom.secretKeyRef.name = minutehand-heartbeat
+BackupClass /files:
+  - .kind = BackupClass
+  - .spec.application.apiGroup = given.example
+  - .spec.application.kind = Forgiven
+  - .spec.parameters.bucket = azureblob:given-container
+  - .spec.parameters.encryptionSecret = given-passphrase
+  - .spec.parameters.image = given-mirror.example/hub/library/node:26-trixie-slim
+  - .job.pod.priorityClassName = given-backup-priority
+  - .job.workStorageClass = given-work-class
+  - .spec.parameters.claim = given-claim
 BackupClass /given-class:
   - .kind = BackupClass
   - .metadata.name = given-class
@@ -304,6 +314,17 @@ BackupClass /given-class:
   - .job.pod.volumes[].configMap.items[].key = given-key
   - .job.pod.volumes[].configMap.name = given-ca
   - .job.pod.volumes[].persistentVolumeClaim.claimName = given-work
+  - .job.workStorageClass = given-work-class
+  - .spec.parameters.claim = given-claim
+BackupClass /given-files:
+  - .kind = BackupClass
+  - .metadata.name = given-files
+  - .spec.application.apiGroup = given.example
+  - .spec.application.kind = Forgiven
+  - .spec.parameters.bucket = azureblob:given-container
+  - .spec.parameters.encryptionSecret = given-passphrase
+  - .spec.parameters.image = given-mirror.example/hub/given-node
+  - .job.pod.priorityClassName = given-backup-priority
   - .job.workStorageClass = given-work-class
   - .spec.parameters.claim = given-claim
 BackupClass /given-follower:
@@ -510,9 +531,11 @@ JobBackupStrategy /command-s3:
   - .planParameters[] = capacity
   - .planParameters[] = dataClaim
   - .planParameters[] = databases
+  - .planParameters[] = exclude
   - .planParameters[] = passwordKey
   - .planParameters[] = path
   - .planParameters[] = port
+  - .planParameters[] = runAsUser
   - .planParameters[] = secret
   - .planParameters[] = serverVersion
   - .planParameters[] = service
@@ -521,6 +544,8 @@ JobBackupStrategy /command-s3:
   - .overridableParameters[] = database
   - .overridableParameters[] = discardExcluded
   - .overridableParameters[] = encryptionSecret
+  - .overridableParameters[] = eraseFirst
+  - .overridableParameters[] = runAsUser
   - .overridableParameters[] = serverVersion
   - .given[] = given-mirror
   - .given[] = given-rclone
@@ -528,9 +553,11 @@ JobBackupStrategy /command-volume:
   - .planParameters[] = capacity
   - .planParameters[] = dataClaim
   - .planParameters[] = databases
+  - .planParameters[] = exclude
   - .planParameters[] = passwordKey
   - .planParameters[] = path
   - .planParameters[] = port
+  - .planParameters[] = runAsUser
   - .planParameters[] = secret
   - .planParameters[] = serverVersion
   - .planParameters[] = service
@@ -539,6 +566,8 @@ JobBackupStrategy /command-volume:
   - .overridableParameters[] = database
   - .overridableParameters[] = discardExcluded
   - .overridableParameters[] = encryptionSecret
+  - .overridableParameters[] = eraseFirst
+  - .overridableParameters[] = runAsUser
   - .overridableParameters[] = serverVersion
   - .given[] = given-mirror
   - .given[] = given-rclone
@@ -627,6 +656,9 @@ ValidatingAdmissionPolicy /minutehand.minutehand.cozystack-restores:
 ValidatingAdmissionPolicy /minutehand.minutehand.cron-job-deletes:
   - .kind = ValidatingAdmissionPolicy
   - .spec.matchConditions[].expression = request.userInfo.username == 'system:serviceaccount:minutehand:given-account'
+ValidatingAdmissionPolicy /minutehand.minutehand.hand-back:
+  - .kind = ValidatingAdmissionPolicy
+  - .spec.matchConditions[].expression = !(request.userInfo.username == 'system:serviceaccount:minutehand:given-account')
 ValidatingAdmissionPolicy /minutehand.minutehand.handover:
   - .kind = ValidatingAdmissionPolicy
 ValidatingAdmissionPolicy /minutehand.minutehand.managed-job-pods:
@@ -655,6 +687,8 @@ ValidatingAdmissionPolicy /minutehand.minutehand.tenant-history:
 ValidatingAdmissionPolicyBinding /minutehand.minutehand.cozystack-restores:
   - .kind = ValidatingAdmissionPolicyBinding
 ValidatingAdmissionPolicyBinding /minutehand.minutehand.cron-job-deletes:
+  - .kind = ValidatingAdmissionPolicyBinding
+ValidatingAdmissionPolicyBinding /minutehand.minutehand.hand-back:
   - .kind = ValidatingAdmissionPolicyBinding
 ValidatingAdmissionPolicyBinding /minutehand.minutehand.handover:
   - .kind = ValidatingAdmissionPolicyBinding

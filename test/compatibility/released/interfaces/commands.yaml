@@ -479,6 +479,7 @@ get:
   - exit 3
   - exit 64
 run:
+  - --all-namespaces
   - --arg
   - --as
   - --cluster
@@ -504,15 +505,18 @@ run:
   - --output=text
   - --output=yaml
   - --recursive
+  - --selector
   - --state
   - --user
   - --verbose
   - --wait
+  - -A, --all-namespaces
   - -R, --recursive
   - -c, --container
   - -f, --filename
   - -h, --help
   - -k, --kustomize
+  - -l, --selector
   - -n, --namespace
   - -o, --output
   - exit 0
@@ -820,6 +824,7 @@ coverage:
   - --renderer
   - --repo
   - --selector
+  - --suggest
   - --target
   - --user
   - --verbose
@@ -1091,6 +1096,50 @@ install:
   - -h, --help
   - -o, --output
   - -y, --yes
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64
+mute:
+  - --all
+  - --all-namespaces
+  - --as
+  - --cluster
+  - --config
+  - --context
+  - --dry-run
+  - --dry-run=client
+  - --dry-run=server
+  - --dst
+  - --dst=safe
+  - --exclude
+  - --filename
+  - --for
+  - --grace
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - --recursive
+  - --selector
+  - --state
+  - --until
+  - --user
+  - --verbose
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -l, --selector
+  - -n, --namespace
+  - -o, --output
   - exit 0
   - exit 1
   - exit 3

@@ -7,6 +7,7 @@ import {
   type ChangeSetDocument,
   type ClusterOptions,
   type CommonOptions,
+  type CoverageOptions,
   clusterStore,
   createMinutehand,
   type DiffOptions,
@@ -18,6 +19,7 @@ import {
   type JsonObject,
   type KubeConfigLike,
   type LeaseName,
+  type MuteOptions,
   type NextOptions,
   otlpSink,
   type PartRule,
@@ -74,7 +76,7 @@ const diff: DiffOptions = {
 };
 const pod: PartRule = { ends: [{ seconds: 30, end: { exitCode: 1 } }] };
 
-const coverage = await app.coverage(store, common);
+const coverage = await app.coverage(store, { ...common, suggest: true } satisfies CoverageOptions);
 const handovers = await app.getHandovers(store, common);
 const verified = await app.verify(store, 'a', { ...write, waitSeconds: 1 } satisfies VerifyOptions);
 const imported = await app.importBackups(store, { ...write, own: true, source: 'a' } satisfies ImportOptions);
@@ -94,6 +96,7 @@ export const statuses: ResultStatus[] = [
   await app.simulate(store, { pods: [pod] } satisfies SimulateOptions),
   await app.getBackups(store, { plan: 'a' } satisfies BackupsOptions),
   await app.run(store, 'cj/a', { despiteRunning: true } satisfies RunOptions),
+  await app.mute(store, ['cj/a'], { until: new Date() } satisfies MuteOptions),
   await app.restore(store, 'a', { target: 'Redis/a' } satisfies RestoreOptions),
   await app.backfill(store, 'cj/a', { from: new Date() } satisfies BackfillOptions),
 ].map(({ status }) => status);

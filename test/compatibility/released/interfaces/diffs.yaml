@@ -723,27 +723,16 @@ a holiday that moves a business day into the past:
   - .relevant boolean
   - .schedules[]
   - .schedules[].acknowledged[]
-  - .schedules[].after.code = waiting
+  - .schedules[].after.code = held
+  - .schedules[].after.detail string
+  - .schedules[].after.lateSeconds number
   - .schedules[].after.next string
+  - .schedules[].after.reason = Excluded
+  - .schedules[].after.slot string
   - .schedules[].apiVersion string
   - .schedules[].before.code = waiting
   - .schedules[].before.next string
   - .schedules[].broken[]
-  - .schedules[].broken[].code = RunMovedAcrossNow
-  - .schedules[].broken[].fix string
-  - .schedules[].broken[].object.group string
-  - .schedules[].broken[].object.kind string
-  - .schedules[].broken[].object.name string
-  - .schedules[].broken[].object.namespace string
-  - .schedules[].broken[].path[]
-  - .schedules[].broken[].path[] string
-  - .schedules[].broken[].place.column number
-  - .schedules[].broken[].place.document number
-  - .schedules[].broken[].place.file string
-  - .schedules[].broken[].place.line number
-  - .schedules[].broken[].severity string
-  - .schedules[].broken[].what string
-  - .schedules[].broken[].why string
   - .schedules[].change string
   - .schedules[].clockChanges[]
   - .schedules[].fields[]
@@ -763,6 +752,10 @@ a holiday that moves a business day into the past:
   - .schedules[].kind string
   - .schedules[].mended[]
   - .schedules[].merge.cancels[]
+  - .schedules[].merge.gap.beforeSeconds number
+  - .schedules[].merge.gap.from string
+  - .schedules[].merge.gap.to string
+  - .schedules[].merge.holds string
   - .schedules[].merge.prunes[]
   - .schedules[].name string
   - .schedules[].namespace string
@@ -792,3 +785,96 @@ a holiday that moves a business day into the past:
   - .unresolved[]
   - .until string
   - .schedules[].change = changed
+a moved time that halves the gap:
+  - exit 3
+  - .base string
+  - .basis string
+  - .broken[]
+  - .days[]
+  - .days[].after number
+  - .days[].before number
+  - .days[].day string
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after.at string
+  - .peaks[].after.starts number
+  - .peaks[].before.at string
+  - .peaks[].before.starts number
+  - .referents[]
+  - .relevant boolean
+  - .schedules[]
+  - .schedules[].acknowledged[]
+  - .schedules[].after.code = waiting
+  - .schedules[].after.next string
+  - .schedules[].apiVersion string
+  - .schedules[].before.code = waiting
+  - .schedules[].before.next string
+  - .schedules[].broken[]
+  - .schedules[].change string
+  - .schedules[].clockChanges[]
+  - .schedules[].fields[]
+  - .schedules[].fields[].after string
+  - .schedules[].fields[].before string
+  - .schedules[].fields[].path string
+  - .schedules[].firings.added[]
+  - .schedules[].firings.added[].slot string
+  - .schedules[].firings.after number
+  - .schedules[].firings.before number
+  - .schedules[].firings.days[]
+  - .schedules[].firings.days[].after number
+  - .schedules[].firings.days[].before number
+  - .schedules[].firings.days[].day string
+  - .schedules[].firings.moved[]
+  - .schedules[].firings.moved[].from.slot string
+  - .schedules[].firings.moved[].to.slot string
+  - .schedules[].firings.removed[]
+  - .schedules[].firings.removed[].slot string
+  - .schedules[].kind string
+  - .schedules[].mended[]
+  - .schedules[].merge.cancels[]
+  - .schedules[].merge.gap.beforeSeconds number
+  - .schedules[].merge.gap.effect string
+  - .schedules[].merge.gap.fix string
+  - .schedules[].merge.gap.from string
+  - .schedules[].merge.gap.to string
+  - .schedules[].merge.prunes[]
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].neverFires boolean
+  - .schedules[].place.column number
+  - .schedules[].place.document number
+  - .schedules[].place.file string
+  - .schedules[].place.line number
+  - .schedules[].runsAfter number
+  - .schedules[].runsBefore number
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .tripped[].guard string
+  - .tripped[].schedules[]
+  - .tripped[].schedules[].group string
+  - .tripped[].schedules[].kind string
+  - .tripped[].schedules[].name string
+  - .tripped[].schedules[].namespace string
+  - .tripped[].trailers[]
+  - .tripped[].trailers[] string
+  - .unresolved[]
+  - .until string
+  - .schedules[].change = changed
+  - .schedules[].merge.gap.effect = halved
+  - .tripped[].guard = run-gap

@@ -1256,6 +1256,10 @@ get backups --kubeconfig kubeconfig --user other --now 2026-11-29T03:00:20Z -o j
   - not requests /main as itself
 get backups -f in --verbose --now 2026-11-29T03:00:20Z -o json:
   - exit 0
+run -l app=dump --kubeconfig kubeconfig --all-namespaces --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - prints JSON
+  - .kind = List
 run cj/dump -f in --arg monday --now 2026-11-29T03:00:20Z -o json:
   - exit 0
   - .spec.ttlSecondsAfterFinished = 604800
@@ -1340,6 +1344,10 @@ run cj/dump -f in --output yaml --now 2026-11-29T03:00:20Z:
   - not prints JSON
 run cj/dump -f in --recursive --now 2026-11-29T03:00:20Z -o json:
   - exit 0
+run -n shop --kubeconfig kubeconfig --selector app=dump --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - prints JSON
+  - .kind = List
 run cj/dump -f in --state state --now 2026-11-29T03:00:20Z -o json:
   - exit 0
   - not creates .minutehand
@@ -2035,6 +2043,10 @@ coverage -f in --selector app=none --now 2026-11-29T03:00:20Z -o json:
   - .counts.protected = 0
   - not .data[].group = apps
   - not .counts.protected = 2
+coverage -f data.yaml --suggest --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - ".suggestions[].namespace = "
+  - .suggestions[].namespace = shop
 coverage --repo repo --target b --now 2026-11-29T03:00:20Z -o json:
   - exit 0
 coverage --kubeconfig kubeconfig --user other --now 2026-11-29T03:00:20Z -o json:
@@ -2111,6 +2123,9 @@ verify backup/sessions-29971680 -f in --verbose --now 2026-11-29T03:00:20Z -o js
   - exit 0
 verify backup/sessions-29971680 --kubeconfig kubeconfig --wait 1s -o json:
   - exit 3
+  - not .takenAt = 2026-12-26T16:00:02Z
+  - not .verification.restoreSeconds = 1
+  - not .verifyingSince = 2026-12-26T16:00:05Z
 import backups --source BUCKET --kubeconfig kubeconfig -n shop --all-namespaces --now 2026-11-29T03:00:20Z -o json:
   - exit 0
 import backups --source BUCKET --kubeconfig kubeconfig --as ada --now 2026-11-29T03:00:20Z -o json:
@@ -2591,4 +2606,104 @@ logs cj/dump --kubeconfig kubeconfig --user other --now 2026-11-29T03:00:20Z:
   - requests /main as other
   - not requests /main as itself
 logs cj/dump -f in --verbose --now 2026-11-29T03:00:20Z:
+  - exit 0
+mute -n shop --for 1h --kubeconfig kubeconfig --all --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - prints JSON
+  - sends a write
+mute -l app=dump --for 1h --kubeconfig kubeconfig --all-namespaces --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - prints JSON
+  - sends a write
+mute cj/dump --for 1h --kubeconfig kubeconfig --as ada --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - requests /main as ada
+  - not requests /main as itself
+mute cj/dump --for 1h --kubeconfig kubeconfig --cluster other --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - requests /other as itself
+  - not requests /main as itself
+mute cj/dump --for 1h --kubeconfig kubeconfig --config off.yaml --now 2026-11-29T03:00:20Z -o json:
+  - exit 1
+  - not prints JSON
+  - not sends a write
+  - not .schedules[].name = dump
+mute cj/dump --for 1h --kubeconfig kubeconfig --context other --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - requests /other as itself
+  - not requests /main as itself
+mute cj/dump --for 1h --kubeconfig kubeconfig --config config.yaml --dry-run client --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - .schedules[].outcome = client
+  - not sends a write
+  - not .schedules[].outcome = done
+mute cj/dump --for 1h --kubeconfig kubeconfig --config config.yaml --dry-run server --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - sends a dry run
+  - .schedules[].outcome = server
+  - not sends a write
+mute cj/dump --for 1h -f berlin.yaml --now 2027-03-28T01:00:20Z --dst safe -o json:
+  - exit 3
+mute cj/dump --for 1h --kubeconfig kubeconfig --exclude **/dump.yaml --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+mute cj/dump --for 1h -f in --filename in/more --now 2026-11-29T03:00:20Z -o json:
+  - exit 3
+mute cj/dump --kubeconfig kubeconfig --for 2h --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - .schedules[].mute = 2026-11-29T05:00:20Z
+  - not .schedules[].mute = 2026-11-29T04:00:20Z
+mute cj/dump --kubeconfig kubeconfig --for 0 --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - .schedules[].mute = null
+  - .schedules[].outcome = unchanged
+  - not sends a write
+mute cj/dump --for 1h --kubeconfig kubeconfig --grace 5s --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+mute cj/dump --for 1h --kubeconfig kubeconfig --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - prints JSON
+  - sends a write
+mute cj/dump --for 1h --kustomize repo/a --now 2026-11-29T03:00:20Z -o json:
+  - exit 3
+  - prints JSON
+  - .failed[].name = dump
+mute cj/dump --for 1h --kubeconfig kubeconfig --namespace vault-a --now 2026-11-29T03:00:20Z -o json:
+  - exit 1
+  - not prints JSON
+  - not sends a write
+  - not .schedules[].name = dump
+mute cj/dump --for 1h --kubeconfig kubeconfig --no-color --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+mute cj/dump --for 1h --kubeconfig kubeconfig --now 2026-11-30T07:00:20Z -o json:
+  - exit 0
+  - .schedules[].mute = 2026-11-30T08:00:20Z
+  - not .schedules[].mute = 2026-11-29T04:00:20Z
+mute cj/dump --for 1h --kubeconfig kubeconfig --output json --now 2026-11-29T03:00:20Z:
+  - exit 0
+mute cj/dump --for 1h --kubeconfig kubeconfig --output text --now 2026-11-29T03:00:20Z:
+  - exit 0
+  - not prints JSON
+  - not .schedules[].name = dump
+  - not .schedules[].kind = CronJob
+mute cj/dump --for 1h --kubeconfig kubeconfig --output yaml --now 2026-11-29T03:00:20Z:
+  - exit 0
+  - prints YAML
+  - not prints JSON
+mute cj/dump --for 1h --kubeconfig kubeconfig --recursive --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+mute -n shop --for 1h --kubeconfig kubeconfig --selector app=dump --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - prints JSON
+  - sends a write
+mute cj/dump --for 1h -f in --state state --now 2026-11-29T03:00:20Z -o json:
+  - exit 3
+mute cj/dump --kubeconfig kubeconfig --until 2026-12-01T00:00:00Z --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - prints JSON
+  - sends a write
+mute cj/dump --for 1h --kubeconfig kubeconfig --user other --now 2026-11-29T03:00:20Z -o json:
+  - exit 0
+  - requests /main as other
+  - not requests /main as itself
+mute cj/dump --for 1h --kubeconfig kubeconfig --verbose --now 2026-11-29T03:00:20Z -o json:
   - exit 0

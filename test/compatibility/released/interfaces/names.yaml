@@ -156,6 +156,7 @@ comparison schema:
   - = firingsRemoved
   - = gap
   - = generator
+  - = halved
   - = held
   - = invalid
   - = kept
@@ -165,6 +166,7 @@ comparison schema:
   - = loses-data
   - = lost
   - = missing-path
+  - = month-without-run
   - = never-fires
   - = neverFires
   - = new
@@ -191,6 +193,7 @@ comparison schema:
   - = removed
   - = resets-schedule
   - = resource-set
+  - = run-gap
   - = shortens-retention
   - = skipped
   - = source
@@ -227,6 +230,7 @@ comparison schema:
   - base
   - basis
   - before
+  - beforeSeconds
   - blocked
   - broken
   - cancels
@@ -260,6 +264,7 @@ comparison schema:
   - foreseen
   - formatVersion
   - from
+  - gap
   - group
   - guard
   - handover
@@ -517,6 +522,7 @@ coverage schema:
   - backups
   - claims
   - column
+  - comments
   - complete
   - counts
   - coverage
@@ -538,10 +544,12 @@ coverage schema:
   - now
   - object
   - place
+  - plan
   - protects
   - reason
   - schedule
   - source
+  - suggestions
   - target
   - unresolved
   - volume
@@ -908,6 +916,8 @@ chart defaults:
   - .backups.classes.mysql.defaultVersion = 8.4
   - .backups.classes.sqlite.type = sqlite
   - .backups.classes.sqlite.image = docker.io/keinos/sqlite3:3.53.4
+  - .backups.classes.files.type = files
+  - .backups.classes.files.image = docker.io/library/node:26-trixie-slim
   - ".backups.applications[].apiGroup = "
   - .backups.applications[].apiGroup = acid.zalan.do
   - .backups.applications[].apiGroup = apps
@@ -973,6 +983,7 @@ chart schema:
   - = etcdDefragPolicy
   - = fail
   - = false
+  - = files
   - = integer
   - = jobdriver.backups.cozystack.io
   - = json
@@ -1253,6 +1264,7 @@ codes:
   - ImpreciseNumber
   - InvalidMetadata
   - InvalidField
+  - MissingUnit
   - UnknownField
   - UnknownKey
   - InvalidSchedule
@@ -1344,6 +1356,8 @@ codes:
   - UnlistedFile
   - MissingReference
   - EncryptionRemoved
+  - MajorUpgrade
+  - BackupsOff
   - DataOverwritten
   - ObjectDeleted
   - Unprotected
@@ -1374,6 +1388,7 @@ annotations:
   - minutehand.dev/confirm-restore
   - minutehand.dev/consecutive-failures
   - minutehand.dev/contents
+  - minutehand.dev/copied-at
   - minutehand.dev/cron
   - minutehand.dev/data-bytes
   - minutehand.dev/deleting
@@ -1455,6 +1470,7 @@ known keys:
   - confirm-restore
   - consecutive-failures
   - contents
+  - copied-at
   - cron
   - data-bytes
   - deleting

@@ -269,6 +269,44 @@ suspend -l app=dump -n shop --kubeconfig kubeconfig:
   - .schedules[].namespace string
   - .schedules[].outcome string
   - .schedules[].suspended boolean
+mute cj/dump --for 1h --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - sends a write
+  - .failed[]
+  - .formatVersion = 1
+  - .schedules[]
+  - .schedules[].apiVersion string
+  - .schedules[].kind string
+  - .schedules[].mute string
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].outcome string
+run -l app=dump -n shop --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - sends a write
+  - .apiVersion string
+  - .items[]
+  - .items[].apiVersion string
+  - .items[].kind string
+  - .items[].metadata.annotations.cronjob.kubernetes.io/instantiate string
+  - .items[].metadata.annotations.minutehand.dev/manual string
+  - .items[].metadata.annotations.minutehand.dev/owner-uid string
+  - .items[].metadata.name string
+  - .items[].metadata.namespace string
+  - .items[].metadata.ownerReferences[]
+  - .items[].metadata.ownerReferences[].apiVersion string
+  - .items[].metadata.ownerReferences[].blockOwnerDeletion boolean
+  - .items[].metadata.ownerReferences[].controller boolean
+  - .items[].metadata.ownerReferences[].kind string
+  - .items[].metadata.ownerReferences[].name string
+  - .items[].metadata.ownerReferences[].uid string
+  - .items[].spec.template.spec.containers[]
+  - .items[].spec.template.spec.containers[].image string
+  - .items[].spec.template.spec.containers[].name string
+  - .items[].spec.template.spec.restartPolicy string
+  - .kind string
 resume etcddefragpolicy monthly-full nightly -n vault-a --kubeconfig kubeconfig:
   - exit 0
   - requests /main as itself

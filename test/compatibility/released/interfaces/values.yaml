@@ -200,6 +200,9 @@ backups:
     given-mysql:
       type: mysql
       image: registry.example/given-mysql
+    given-files:
+      type: files
+      image: registry.example/given-node
     given-follower:
       enabled: true
       type: postgres
