@@ -5,6 +5,7 @@ import { expect } from 'vitest';
 import { blocksOf, sectionOf } from '#test/cluster/readme/blocks.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
+import { mustRequest } from '#test/cluster/world/api.ts';
 import { runInProcess } from '#test/cluster/world/command-line.ts';
 import { helmChart, NO_VALIDATION } from '#test/support/helm.ts';
 import type { Claims } from './container.ts';
@@ -61,7 +62,11 @@ export function guideCommands(server: () => ApiServer) {
   /** The paths of the chart's configuration, and of a kubeconfig for its account. */
   async function installedAccount() {
     const config = join(server().folder, 'config.yaml');
-    const { data } = JSON.parse(await kubectl('get configmap minutehand -n minutehand -o json'));
+    const { data } = await mustRequest(
+      server(),
+      'GET',
+      '/api/v1/namespaces/minutehand/configmaps/minutehand',
+    );
     await writeFile(config, data['config.yaml']);
     const account = await server().kubeconfigFor(
       await server().tokenFor('minutehand', 'minutehand-reconcile'),

@@ -2,15 +2,18 @@ import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';
+import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { endConditions } from '#test/cluster/support/server-version.ts';
 import { until } from '#test/cluster/support/until.ts';
-import { create, listAll, patchStatus, read } from '#test/cluster/world/api.ts';
+import { create, listAll, mustRequest, patchStatus, read } from '#test/cluster/world/api.ts';
 import { type Claims, type Image, type PodSpec, runContainers, type Secrets } from './container.ts';
 
 export type { Secrets };
 /** Each image or its PATH, by its name. A pod with none of these images gets the host's programs. */
 export type Images = Record<string, string | Image>;
+
+const SCRIPT_KEY = /(^|\.)scripts\.jobdriver\./;
 
 /** An upload records the time of the dump's file, which must follow the simulated clock. */
 function withDumpTime(spec: PodSpec, at: string): PodSpec {
@@ -81,7 +84,12 @@ async function runJob(
     namespace,
     ownerReferences: [controllerReference({ ...job, apiVersion: 'batch/v1', kind: 'Job' })],
   };
-  await create(server, POD, { metadata: podMetadata, spec });
+  // The scripts are most of a pod's size, and only the kubelet reads them.
+  const annotations = Object.entries(metadata.annotations ?? {}).filter(([key]) => !SCRIPT_KEY.test(key));
+  await create(server, POD, {
+    metadata: { ...podMetadata, annotations: Object.fromEntries(annotations) },
+    spec,
+  });
   const failure = await runPod(server, { metadata: podMetadata, spec }, secrets, at, claims, images);
   const types = endConditions(!failure);
   const cause = failure
@@ -96,6 +104,13 @@ async function runJob(
   return failure;
 }
 
+/** The Jobs that have no status yet. */
+export async function newJobs(server: ApiServer, namespace: string): Promise<KubeObject[]> {
+  const path = resourcePath(JOB, { namespace }, { fieldSelector: 'status.successful=0' });
+  const { items = [] } = await mustRequest(server, 'GET', path);
+  return items.filter(({ status }) => Object.keys(status ?? {}).length === 0) as unknown as KubeObject[];
+}
+
 /**
  * Stands in for the Job controller and the kubelet: runs one pod for each new Job, without retries.
  * @returns the name and output of each container that failed
@@ -108,8 +123,7 @@ export async function runJobs(
   claims: Claims = {},
   images: Images = {},
 ): Promise<string[]> {
-  const jobs = (await listAll(server, JOB, namespace)) as unknown as KubeObject[];
-  const fresh = jobs.filter(({ status }) => Object.keys(status ?? {}).length === 0);
+  const fresh = await newJobs(server, namespace);
   return (await Promise.all(fresh.map((job) => runJob(server, job, secrets, at, claims, images)))).filter(
     (one) => one !== undefined,
   );

@@ -1,3 +1,4 @@
+import { createHmac, hash, pbkdf2Sync } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, globSync } from 'node:fs';
 import { chmod, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
@@ -38,23 +39,49 @@ async function cuttingProxy(port: number, target: number) {
   return proxy;
 }
 
+/** Serves the directories in `root` as buckets on loopback, and creates the bucket "backups". */
+export async function startS3(start: Start, root: string) {
+  const [bucket, port] = [join(root, 'backups'), await freePort()];
+  await mkdir(bucket, { recursive: true });
+  await chmod(bucket, 0o777);
+  const server = await start('env', [
+    ...['-i', `PATH=${PATH}`, `HOME=${root}`, 'GOGC=400', 'GOMAXPROCS=1'],
+    ...['rclone', 'serve', 's3', root, `--addr=${HOST}:${port}`, '--auth-key=key,secret'],
+    // Tests change the files directly. With 0s, the server keeps a core busy.
+    '--dir-cache-time=20ms',
+  ]);
+  const endpoint = `http://${HOST}:${port}`;
+  await until('S3 answers', () => fetch(endpoint).catch(() => undefined));
+  const secret = {
+    RCLONE_S3_PROVIDER: 'Rclone',
+    RCLONE_S3_ENDPOINT: endpoint,
+    RCLONE_S3_ACCESS_KEY_ID: 'key',
+    RCLONE_S3_SECRET_ACCESS_KEY: 'secret',
+    // These retries wait. Those of a whole copy do not, and they stay on because the server can answer 500.
+    RCLONE_LOW_LEVEL_RETRIES: '1',
+  };
+  return { server, bucket, port, endpoint, secret };
+}
+
+/** PostgreSQL's stored form of the password. With the usual 4096 rounds, hashing it takes half of a short session. */
+function scramVerifier(): string {
+  const salt = Buffer.from('minutehand-tests');
+  const salted = pbkdf2Sync(PASSWORD, salt, 1, 32, 'sha256');
+  const key = (name: string) => createHmac('sha256', salted).update(name).digest();
+  const stored = hash('sha256', key('Client Key'), 'base64');
+  return `SCRAM-SHA-256$1:${salt.toString('base64')}$${stored}:${key('Server Key').toString('base64')}`;
+}
+
 /** Starts PostgreSQL, Redis and an S3 server on loopback, all with passwords. */
 export async function startServices(start: Start) {
   const root = await mkdtemp(join(tmpdir(), 'minutehand-services-'));
-  const bucket = join(root, 's3', 'backups');
   await chmod(root, 0o777);
-  await mkdir(bucket, { recursive: true });
-  await chmod(bucket, 0o777);
+  const s3 = await startS3(start, join(root, 's3'));
   const claims = { backups: join(root, 'volume') };
   await mkdir(claims.backups);
   await chmod(claims.backups, 0o777);
-  await writeFile(join(root, 'password'), PASSWORD);
-  const [pgPort, redisPort, s3Port, cutPort] = await Promise.all([
-    freePort(),
-    freePort(),
-    freePort(),
-    freePort(),
-  ]);
+  await writeFile(join(root, 'password'), scramVerifier());
+  const [pgPort, redisPort, cutPort] = await Promise.all([freePort(), freePort(), freePort()]);
   const secrets = {
     'orders-backup': {
       PGHOST: HOST,
@@ -64,24 +91,22 @@ export async function startServices(start: Start) {
       PGDATABASE: 'postgres',
     },
     'sessions-backup': { REDIS_HOST: HOST, REDIS_PORT: `${redisPort}`, REDISCLI_AUTH: PASSWORD },
-    'backup-s3': {
-      RCLONE_S3_PROVIDER: 'Rclone',
-      RCLONE_S3_ENDPOINT: `http://${HOST}:${s3Port}`,
-      RCLONE_S3_ACCESS_KEY_ID: 'key',
-      RCLONE_S3_SECRET_ACCESS_KEY: 'secret',
-      // These retries wait. Those of a whole copy do not, and they stay on because the server can answer 500.
-      RCLONE_LOW_LEVEL_RETRIES: '1',
-    },
+    'backup-s3': s3.secret,
   };
   const env = Object.assign({ PATH, HOME: root }, ...Object.values(secrets));
   const run = async (...words: string[]) =>
     (await execa('env', words, { cwd: root, env, extendEnv: false })).stdout;
   const serve = (...words: string[]) => start('env', ['-i', `PATH=${PATH}`, `HOME=${root}`, ...words]);
   const initdb = 'initdb --no-sync -U postgres -A scram-sha-256 --pwfile=password'.split(' ');
-  const empty = await preparedDirectory('services', root, (directory) =>
-    run(...UNPRIVILEGED, ...initdb, join(directory, 'pg')),
-  );
-  await run('cp', '-a', join(empty, 'pg'), root);
+  let generation = 0;
+  /** Each call gives another system identifier. */
+  async function createDataDirectory() {
+    const empty = await preparedDirectory(`services ${generation++}`, root, (directory) =>
+      run(...UNPRIVILEGED, ...initdb, join(directory, 'pg')),
+    );
+    await run('cp', '-a', join(empty, 'pg'), root);
+  }
+  await createDataDirectory();
   const servePostgres = () =>
     serve(...UNPRIVILEGED, 'postgres', '-F', '-D', join(root, 'pg'), '-h', HOST, '-p', `${pgPort}`, '-k', '');
   const processes = [
@@ -99,27 +124,18 @@ export async function startServices(start: Start) {
       '--repl-diskless-sync-delay',
       '0',
     ),
-    await serve(
-      'rclone',
-      'serve',
-      's3',
-      join(root, 's3'),
-      `--addr=${HOST}:${s3Port}`,
-      '--auth-key=key,secret',
-      // Tests change the files directly. With 0s, the server keeps a core busy.
-      '--dir-cache-time=20ms',
-    ),
+    s3.server,
   ];
-  const proxy = await cuttingProxy(cutPort, s3Port);
+  const proxy = await cuttingProxy(cutPort, s3.port);
   const sql = (text: string, database = 'postgres') => run('psql', '-d', database, '-Atc', text);
   const redis = (...words: string[]) => run('redis-cli', '-e', '-h', HOST, '-p', `${redisPort}`, ...words);
-  for (const probe of [() => sql('select 1'), () => redis('ping'), () => run('rclone', 'lsd', ':s3:')])
+  for (const probe of [() => sql('select 1'), () => redis('ping')])
     await until(`${probe} succeeds`, () => probe().catch(() => undefined));
   /** Replaces PostgreSQL's data directory with a new one, as after the loss of its volume. */
   const losePostgres = async () => {
     await processes[0].stop('SIGINT');
     await rm(join(root, 'pg'), { recursive: true });
-    await run(...UNPRIVILEGED, ...initdb, join(root, 'pg'));
+    await createDataDirectory();
     processes[0] = await servePostgres();
     await until('PostgreSQL is back', () => sql('select 1').catch(() => undefined));
   };
@@ -130,7 +146,7 @@ export async function startServices(start: Start) {
   };
   return {
     secrets,
-    bucket,
+    bucket: s3.bucket,
     claims,
     cutEndpoint: `http://${HOST}:${cutPort}`,
     sql,

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { expect } from 'vitest';
-import { BACKUP } from '#backups/api/resources.ts';
+import { BACKUP, BACKUP_CLASS, PLAN } from '#backups/api/resources.ts';
 import { restorePointOf } from '#backups/restore/restore-point.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
@@ -11,7 +11,7 @@ import { JOB } from '#kubernetes/api/resources.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { areServed, mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
 import { untilPoliciesAreInForce } from '#test/cluster/support/policies-in-force.ts';
-import { listAll, mustRequest } from '#test/cluster/world/api.ts';
+import { listAll, mustRequest, patchMetadata, pathOf } from '#test/cluster/world/api.ts';
 import { runInProcess } from '#test/cluster/world/command-line.ts';
 import type { Claims, PodSpec } from './container.ts';
 import { type Images, runJobs, type Secrets } from './kubelet.ts';
@@ -49,9 +49,11 @@ export async function installSite(
     await mustRequest(server, 'POST', '/api/v1/namespaces/shop/secrets', { metadata: { name }, stringData });
   await mustKubectl(server, ['apply', '-f', EXAMPLES]);
   for (const role of ['reconcile', 'job-driver', 'applications-statefulsets'])
-    await kubectl(
-      `create clusterrolebinding ${role} --clusterrole=minutehand-${role} --serviceaccount=shop:minutehand-reconcile`,
-    );
+    await mustRequest(server, 'POST', '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings', {
+      metadata: { name: role },
+      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: `minutehand-${role}` },
+      subjects: [{ kind: 'ServiceAccount', namespace: 'shop', name: 'minutehand-reconcile' }],
+    });
   const config = join(server.folder, 'config.yaml');
   await writeFile(config, 'jobDriver: manage\n');
 
@@ -63,20 +65,20 @@ export async function installSite(
     account: await server.kubeconfigFor(await server.tokenFor('shop', 'minutehand-reconcile')),
     kubectl,
     list,
-    annotate: (setting: string) =>
-      mustKubectl(server, [
-        'annotate',
-        '-n',
-        'shop',
-        '--overwrite',
-        'plan',
-        'orders',
-        `minutehand.dev/${setting}`,
-      ]),
+    /** Sets an annotation of the Plan "orders" with `NAME=VALUE`, or removes it with `NAME-`. */
+    annotate(setting: string) {
+      const [, name, value = null] = /^([^=]*)(?:=(.*)|-)$/s.exec(setting);
+      const annotations = { [`minutehand.dev/${name}`]: value };
+      return patchMetadata(server, { type: PLAN, namespace: 'shop', name: 'orders' }, { annotations });
+    },
     /** Sets a parameter of the class of the Plan "orders". */
     setParameter: (name: string, value: string) =>
-      kubectl(
-        `patch backupclass postgres-s3 --type=json -p ${JSON.stringify([{ op: 'add', path: `/spec/strategies/0/parameters/${name}`, value }])}`,
+      mustRequest(
+        server,
+        'PATCH',
+        pathOf({ type: BACKUP_CLASS, namespace: '', name: 'postgres-s3' }),
+        [{ op: 'add', path: `/spec/strategies/0/parameters/${name}`, value }],
+        'application/json-patch+json',
       ),
     health: async () => JSON.parse(await site.minutehand('status plan/orders -o json')).schedules[0],
     /** The images of the Jobs that are not among `known`, apart from rclone's. */

@@ -5,14 +5,14 @@ import { parameterAnnotations } from '#backups/api/parameters.ts';
 import { BACKUP_JOB, RESTORE_JOB } from '#backups/api/resources.ts';
 import { isOpenOrder } from '#backups/restore/open-restores.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import { JOB } from '#kubernetes/api/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { databaseWorkload, guideCommands } from '#test/cluster/backups/guide.ts';
-import { runJobs } from '#test/cluster/backups/kubelet.ts';
+import { newJobs, runJobs } from '#test/cluster/backups/kubelet.ts';
 import { PATH } from '#test/cluster/backups/services.ts';
 import { SERVER_OPTIONS } from '#test/cluster/backups/site.ts';
 import { startApiServer } from '#test/cluster/support/api-server.ts';
 import { until } from '#test/cluster/support/until.ts';
-import { listAll } from '#test/cluster/world/api.ts';
+import { createNamespace, listAll, mustRequest, patchStatus } from '#test/cluster/world/api.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 
@@ -80,8 +80,10 @@ export async function startCluster(bucket: string, secrets, plans = PLANS, claim
   const { kubectl, items, install, installedAccount } = guideCommands(() => server);
   const list = (type) => listAll(server, type, 'shop');
   const sink = await startReceiver();
-  await kubectl('create namespace shop');
-  await kubectl('create serviceaccount default');
+  await createNamespace(server, 'shop');
+  await mustRequest(server, 'POST', '/api/v1/namespaces/shop/serviceaccounts', {
+    metadata: { name: 'default' },
+  });
   const notifications = { type: 'webhook', url: sink.url };
   await install(JSON.stringify({ backups: { bucket }, workloadNamespaces: ['shop'], notifications }));
   const objects = [
@@ -98,8 +100,9 @@ export async function startCluster(bucket: string, secrets, plans = PLANS, claim
       ],
     ),
   ];
-  const manifest = { apiVersion: 'v1', kind: 'List', items: objects };
-  await until('Plans are served', () => kubectl('apply -f -', manifest).catch(() => undefined));
+  // Validation would build and parse the OpenAPI documents.
+  const apply = (items) => kubectl('apply --validate=false -f -', { apiVersion: 'v1', kind: 'List', items });
+  await until('Plans are served', () => apply(objects).catch(() => undefined));
   // The first list of a new kind can get a 429.
   await until('the lists are ready', () =>
     Promise.all([BACKUP_JOB, RESTORE_JOB].map(list)).catch(() => undefined),
@@ -124,7 +127,7 @@ export async function startCluster(bucket: string, secrets, plans = PLANS, claim
     for (let round = 0; round < 10; round++) {
       const { code, stdout, stderr } = await minutehand(`reconcile --full --config ${config}`, account);
       expect(code, stdout + stderr).toBe(0);
-      const isIdle = (await list(JOB)).every(({ status }) => status.conditions);
+      const isIdle = (await newJobs(server, 'shop')).length === 0;
       const failed = await runJobs(server, 'shop', secrets, formatInstant(now + 20), claims, images);
       if (failures) failures.push(...failed);
       else expect(failed).toEqual([]);
@@ -149,8 +152,8 @@ export async function startCluster(bucket: string, secrets, plans = PLANS, claim
 
   /** Records the last tick as the CronJob controller would, and returns the health of the Plans. */
   async function status() {
-    const patch = JSON.stringify({ status: { lastSuccessfulTime: formatInstant(now) } });
-    await kubectl(`patch cronjob minutehand -n minutehand --subresource=status --type=merge -p ${patch}`);
+    const cronJob = { type: CRON_JOB, namespace: 'minutehand', name: 'minutehand' };
+    await patchStatus(server, cronJob, { lastSuccessfulTime: formatInstant(now) });
     return JSON.parse((await minutehand('status plans -o json')).stdout).schedules;
   }
 
@@ -161,7 +164,7 @@ export async function startCluster(bucket: string, secrets, plans = PLANS, claim
     minutehand,
     work,
     complete,
-    apply: (more) => kubectl('apply -f -', { ...manifest, items: more }),
+    apply,
     remove: (what: string) => kubectl(`delete ${what}`),
     items,
     status,

@@ -4,12 +4,12 @@ import { writeFileSync } from 'node:fs';
 import { chmod, mkdir, readdir, readFile, rm, truncate, utimes, writeFile } from 'node:fs/promises';
 import { createServer as createHttpServer, request as forward } from 'node:http';
 import { createServer } from 'node:net';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { ArtifactState } from '#backups/storage/artifact-state.ts';
 import { runContainers, type Secrets } from '#test/cluster/backups/container.ts';
-import { until } from '#test/cluster/support/until.ts';
+import { startS3 } from '#test/cluster/backups/services.ts';
 import { freePort } from '#test/support/free-port.ts';
 import { podOf } from './pod-of.ts';
 import { describeWith, suiteResources } from './pods.ts';
@@ -24,29 +24,9 @@ const RESTORED = { exitCode: 0, output: 'customers\nowners' };
 
 describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   const { directory, start } = await suiteResources();
-  const [buckets, volume, port] = [await directory(), await directory(), await freePort()];
-  await mkdir(join(buckets, 'backups'));
-  await start('rclone', [
-    'serve',
-    's3',
-    buckets,
-    `--addr=127.0.0.1:${port}`,
-    '--auth-key=key,secret',
-    '--dir-cache-time=20ms',
-  ]);
-  const endpoint = `http://127.0.0.1:${port}`;
-  await until('S3 answers', () => fetch(endpoint).catch(() => undefined));
-  const s3 = (settings = {}) => ({
-    'backup-s3': {
-      RCLONE_S3_PROVIDER: 'Rclone',
-      RCLONE_S3_ENDPOINT: endpoint,
-      RCLONE_S3_ACCESS_KEY_ID: 'key',
-      RCLONE_S3_SECRET_ACCESS_KEY: 'secret',
-      // These retries wait. Those of a whole copy do not, and they stay on because the server can answer 500.
-      RCLONE_LOW_LEVEL_RETRIES: '1',
-      ...settings,
-    },
-  });
+  const [buckets, volume] = [await directory(), await directory()];
+  const { endpoint, secret } = await startS3(start, buckets);
+  const s3 = (settings = {}) => ({ 'backup-s3': { ...secret, ...settings } });
 
   /** The Secret of a proxy that answers the chosen requests with an error, and forwards the others. */
   async function behindProxy(isRejected: (line: string) => boolean, status?, code?, sentence?) {

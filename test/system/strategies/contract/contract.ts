@@ -124,7 +124,9 @@ export function describeContract<S extends Subject>(
       };
       const changed = async () => {
         await subject.change();
-        expect(await subject.state()).not.toEqual(original);
+        const state = await subject.state();
+        expect(state).not.toEqual(original);
+        return state;
       };
       const changesNothing = async () => {
         const old = await subject.state();
@@ -166,8 +168,7 @@ export function describeContract<S extends Subject>(
 
     test('1: after a kill, the old data is recoverable and the next restore is exact', async () => {
       const { subject, changed, restore, restoresExactly } = await backedUp();
-      await changed();
-      const old = await subject.state();
+      const old = await changed();
       const result = await engine.interrupt(subject, restore);
       expect(result).toMatchObject({
         ok: false,
@@ -181,10 +182,9 @@ export function describeContract<S extends Subject>(
 
     test('1: a restore cancelled at each stage leaves all old or all new data, and says which', async () => {
       const { subject, site, original, changed } = await backedUp();
-      await changed();
+      let old = await changed();
       const outcomes = [];
       for (let point = 1; ; point++) {
-        const old = await subject.state();
         const result = await cancelAt(point, site, engine.clients, await directory());
         if (!result) break;
         const where = `at point ${point}: ${result.output}`;
@@ -193,7 +193,7 @@ export function describeContract<S extends Subject>(
         expect(['unchanged', 'restored'], where).toContain(result.outcome);
         expect(result.ok || result.isRetried, where).toBe(true);
         outcomes.push(result.outcome);
-        if (result.outcome === 'restored') await changed();
+        if (result.outcome === 'restored') old = await changed();
       }
       expect(outcomes).toContain('unchanged');
       expect(await subject.state()).toEqual(original);

@@ -20,9 +20,26 @@ hang() {
   : >"$gate/ignored"
 }
 
+# Sets "text" to the lines of a file, each after a space. A restore calls its client hundreds of times, so this starts no process.
+read_lines() { # FILE
+  text=
+  while IFS= read -r line || [ -n "$line" ]; do text="$text $line"; done <"$1"
+}
+
+is_new_stage() {
+  if [ -e "$gate/last-stage" ]; then
+    read_lines "$gate/last-stage"
+    [ "$text" != " $stage." ] || return 1
+  fi
+  mkdir "$gate/stage-$(echo "$stage" | md5sum)" 2>/dev/null && return 0
+  printf '%s.\n' "$stage" >"$gate/last-stage"
+  return 1
+}
+
 if [ -e "$gate/taken" ]; then exec "${0##*/}" "$@"; fi
-stage=$(cat "$TERMINATION_LOG")
-if [ -e "$gate/every-call" ] || mkdir "$gate/stage-$(echo "$stage" | md5sum)" 2>/dev/null; then
+read_lines "$TERMINATION_LOG"
+stage=$text
+if [ -e "$gate/every-call" ] || is_new_stage; then
   if is_wanted_point; then hang; fi
   case $stage in
     *partly-changed)
