@@ -5,6 +5,7 @@ import { databaseWorkload } from '#test/cluster/backups/guide.ts';
 import { MISSING, PATH, startServices } from '#test/cluster/backups/services.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer } from '#test/cluster/support/with-server.ts';
+import { IS_LONG } from '#test/support/test-length.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { NIGHTLY, startCluster } from './cluster.ts';
 
@@ -103,6 +104,23 @@ async function define() {
     await cluster.complete(`${command} --wait 1h --yes`);
   }
 
+  test("after a move to an operator with an empty table, the alert's command gives every row to its role", async () => {
+    const shop = await startShop();
+    const cluster = await shop.newCluster(OLD);
+    await cluster.night(1);
+
+    await shop.bootstrapOperator();
+    await shop.sql(`SET ROLE app; ${TABLE}`, 'app');
+    await cluster.apply([postgresCluster('pg', false), plan('db', CLUSTER, 'pg')]);
+    await cluster.night(2);
+
+    await followAlert(cluster);
+    expect(await shop.sql(`SET ROLE app; ${ROWS}`, 'app')).toContain(shop.rows);
+  }, 900_000);
+
+  // restore-renamed.test.ts, earlier-applications.test.ts and twin-plans.test.ts have the rules of these.
+  if (!IS_LONG) return;
+
   test("after a rename to an empty volume, the alert's command restores every row, and the alert ends", async () => {
     const shop = await startShop();
     const cluster = await shop.newCluster(OLD);
@@ -120,20 +138,6 @@ async function define() {
     expect(await cluster.status()).toMatchObject([{ reason: 'BackupWarning' }]);
     await cluster.night(3);
     expect(await cluster.status()).toMatchObject([{ health: 'healthy' }]);
-  }, 900_000);
-
-  test("after a move to an operator with an empty table, the alert's command gives every row to its role", async () => {
-    const shop = await startShop();
-    const cluster = await shop.newCluster(OLD);
-    await cluster.night(1);
-
-    await shop.bootstrapOperator();
-    await shop.sql(`SET ROLE app; ${TABLE}`, 'app');
-    await cluster.apply([postgresCluster('pg', false), plan('db', CLUSTER, 'pg')]);
-    await cluster.night(2);
-
-    await followAlert(cluster);
-    expect(await shop.sql(`SET ROLE app; ${ROWS}`, 'app')).toContain(shop.rows);
   }, 900_000);
 
   test.each([
