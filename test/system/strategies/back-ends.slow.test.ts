@@ -138,15 +138,19 @@ describeWith(BACK_END_PROGRAMS, 'back ends other than S3', async () => {
     expect(await backup.upload()).toMatchObject(failure(/Access to write .* denied \(permission denied\)/));
   });
 
-  test('an upload to an archive tier of S3 names the tier, and deletes its file', async () => {
-    let key: string | undefined;
-    const endpoint = await serve(({ method, url }, response) => {
+  test('an upload to an archive tier of S3 names the tier, and deletes its files', async () => {
+    const sizes = new Map<string, string>();
+    const endpoint = await serve(({ method, url, headers }, response) => {
       const { pathname, searchParams } = new URL(url, 'http://s3');
-      if (method === 'PUT') key = pathname.replace('/backups/', '');
-      if (method === 'DELETE') key = undefined;
-      const listed = key ? `<Contents><Key>${key}</Key><Size>10</Size></Contents>` : '';
-      if (searchParams.has('prefix')) response.end(`<ListBucketResult>${listed}</ListBucketResult>`);
-      else if (method === 'HEAD') response.writeHead(key ? 200 : 404, { 'content-length': 10 }).end();
+      const key = pathname.replace('/backups/', '');
+      if (method === 'PUT') sizes.set(key, headers['content-length']);
+      if (method === 'DELETE') sizes.delete(key);
+      const listed = [...sizes].map(
+        ([name, size]) => `<Contents><Key>${name}</Key><Size>${size}</Size></Contents>`,
+      );
+      if (searchParams.has('prefix')) response.end(`<ListBucketResult>${listed.join('')}</ListBucketResult>`);
+      else if (method === 'HEAD')
+        response.writeHead(sizes.has(key) ? 200 : 404, { 'content-length': sizes.get(key) ?? 0 }).end();
       else if (method === 'GET')
         response.writeHead(403).end('<Error><Code>InvalidObjectState</Code></Error>');
       else response.end();
@@ -161,7 +165,7 @@ describeWith(BACK_END_PROGRAMS, 'back ends other than S3', async () => {
       ...NO_RETRIES,
     };
     expect(await backup.upload()).toMatchObject(failure(/written to an archive tier. Remove .* backup-s3/));
-    expect(key).toBeUndefined();
+    expect([...sizes]).toEqual([]);
   });
 
   test('a download from the archive tier says to restore the files, and is no loss', async () => {
@@ -195,7 +199,7 @@ describeWith(BACK_END_PROGRAMS, 'back ends other than S3', async () => {
     expect(
       writes.map((url) => [url.pathname, url.searchParams.get('predefinedAcl')]),
       output,
-    ).toEqual([['/upload/storage/v1/b/backups/o', acl]]);
+    ).toEqual(['the dump', 'its checksum'].map(() => ['/upload/storage/v1/b/backups/o', acl]));
   });
 
   const otherHost = `[127.0.0.1]:${sshd.secret.RCLONE_SFTP_PORT} ${stranger.public}`;
