@@ -30,6 +30,13 @@ jobs:
           go-version: 1.27.5
           cache: false
       - uses: mamba-org/setup-micromamba@v3
+      # Go needs minutes to compile these two.
+      - uses: actions/cache@v5
+        with:
+          path: |
+            ~/.cache/minutehand/cluster/bin/etcd
+            ~/.cache/minutehand/cluster/bin/kube-state-metrics
+          key: cluster-${{ runner.arch }}-${{ hashFiles('tools/cluster/setup/*/go.*') }}
       - run: .ci/run long ${{ matrix.part }}
         env:
           # Only the weekly run takes new versions and a new seed, so that a tag repeats what has passed before.

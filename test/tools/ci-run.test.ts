@@ -63,6 +63,13 @@ test('a long run of all parts requests an exact version of each program', async 
   expect(calls.at(-1)).toBe(`npm run test:long -- ${parts.join(' ')}`);
 });
 
+test('only a long run installs the other versions of the servers', async () => {
+  const { run } = await checkout();
+  const others = /postgresql=18|mysql-server=9|gitlab-ci-local/;
+  expect((await run(['slow'])).calls.filter((call) => others.test(call))).toEqual([]);
+  expect((await run(['long'])).calls.filter((call) => others.test(call))).toHaveLength(3);
+});
+
 test('a cached program is replaced only if it has another version', async () => {
   const { run, tools } = await checkout();
   await run(['slow']);
