@@ -1,9 +1,9 @@
 /** `npm run test:long -- [PART...]`. Without a name, all parts run. */
 
 import { randomInt } from 'node:crypto';
-import { readFileSync } from 'node:fs';
-import { execa } from 'execa';
-import { FAST, LONG_PARTS, ONLY_LONG, QUICK, SCRIPT_TESTS, SLOW } from './stages.ts';
+import { createVitest } from 'vitest/node';
+import { CONFIG, relatedFiles, withoutRepeats } from './long-selection.ts';
+import { LONG_PARTS } from './stages.ts';
 import { SEED } from './support/seed.ts';
 
 const parts = process.argv.slice(2);
@@ -13,22 +13,22 @@ if (unknown !== undefined) {
   process.exit(64);
 }
 
-const hasProperties = (file: string): boolean =>
-  readFileSync(`test/${file}`, 'utf8').includes("'fast-check'");
-const properties = [...QUICK, ...FAST, ...SLOW].filter(hasProperties);
-// `vitest related` runs these files and their importers. Any other file would only repeat `.ci/run`.
-const related = [...ONLY_LONG, ...SCRIPT_TESTS, ...properties, 'support/test-length.ts'];
-
-const wantsNewSeed = process.env['MINUTEHAND_TEST_NEWEST'] === 'true' && !process.env['MINUTEHAND_SEED'];
-const seed = String(wantsNewSeed ? randomInt(2 ** 31) : SEED);
+const hasNewPrograms = process.env['MINUTEHAND_TEST_NEWEST'] === 'true';
+const givenSeed = process.env['MINUTEHAND_SEED'];
+const seed = String(hasNewPrograms && !givenSeed ? randomInt(2 ** 31) : SEED);
 console.log(`This run uses MINUTEHAND_SEED=${seed}.`);
+Object.assign(process.env, { MINUTEHAND_TEST: 'long', MINUTEHAND_SEED: seed });
 
-const args = [...related.map((file) => `test/${file}`), ...parts.map((part) => `--project=${part}`)];
-const { exitCode } = await execa('vitest', ['related', '--run', '--config=test/vitest.config.ts', ...args], {
-  env: { MINUTEHAND_TEST: 'long', MINUTEHAND_SEED: seed },
-  stdio: 'inherit',
-  reject: false,
-});
-if (exitCode !== 0)
+const related = relatedFiles({ hasNewSeed: hasNewPrograms || Boolean(givenSeed), hasNewPrograms });
+const vitest = await createVitest({ config: CONFIG, project: parts, related, watch: false });
+try {
+  await vitest.standalone();
+  const files = await vitest.getRelevantTestSpecifications();
+  if (files.length === 0) throw new Error('the parts have no tests');
+  // With other versions of the programs, no test is a repeat.
+  await vitest.runTestSpecifications(hasNewPrograms ? files : await withoutRepeats(files), true);
+} finally {
+  await vitest.close();
+}
+if (process.exitCode)
   console.error(`To repeat one file: MINUTEHAND_SEED=${seed} MINUTEHAND_TEST=long npm run test:all -- PATH`);
-process.exitCode = exitCode ?? 1;

@@ -54,7 +54,7 @@ export const ONLY_LONG = files(
   'system/strategies/contract/{*-replicas,postgres-*,mysql-{accounts,values,vector},timescale}.slow',
   'system/strategies/layouts/layouts.slow',
   'cluster/backups/{every-engine,hosted,lost-backups,major-upgrade,missing-database,round-trip}',
-  'cluster/chart-life/{crd-owners,upgrades}',
+  'cluster/chart-life/{crd-owners,running-backups,upgrades}',
   'cluster/disaster/{applications,emptied,guides,second-store,survivors}',
   'cluster/{bad-day/*,soak/*,built-in-controller,faults}',
   'compatibility/{backups,recordings}.slow',
@@ -63,6 +63,14 @@ export const ONLY_LONG = files(
 );
 
 export const SLOW = NOT_FAST.difference(ONLY_LONG);
+
+/**
+ * Files of `.ci/run` in which a long run skips the tests that it has under the same name. No such test may prepare
+ * another one, or do more in a long run.
+ */
+export const INDEPENDENT_CASES = files('system/strategies/contract/*', 'cluster/install/*').intersection(
+  SLOW,
+);
 
 /** The tests of one engine's scripts. The shared scripts and the classes of several engines are in `storage`. */
 const SCRIPT_PARTS = {
