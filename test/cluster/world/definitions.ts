@@ -30,13 +30,19 @@ export interface Definition {
   };
 }
 
+/** Many files of a worker install the same CRDs. */
+const parsed = new Map<string, readonly Definition[]>();
+
+function definitionsIn(text: string): readonly Definition[] {
+  return parseAllDocuments(text)
+    .map((document) => document.toJS() as Definition)
+    .filter(({ kind }) => kind === 'CustomResourceDefinition');
+}
+
 export async function readDefinitions(folder: string): Promise<readonly Definition[]> {
   const files = (await readdir(folder)).filter((name) => name.endsWith('.yaml')).sort();
   const texts = await Promise.all(files.map((name) => readFile(join(folder, name), 'utf8')));
-  const documents = texts.flatMap((text) => parseAllDocuments(text));
-  return documents
-    .map((document) => document.toJS() as Definition)
-    .filter(({ kind }) => kind === 'CustomResourceDefinition');
+  return structuredClone(texts.flatMap((text) => parsed.getOrInsertComputed(text, definitionsIn)));
 }
 
 /** Creates the CRDs and waits until each is served. */
