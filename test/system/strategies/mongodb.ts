@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
+import { preparedDirectory } from '#test/support/prepared-directory.ts';
 
 export const PREFIX = join(
   process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'),
@@ -15,8 +16,9 @@ export const PREFIX = join(
 
 /** Copies the programs, because a pod's user may be unable to enter their directory. Returns the image's PATH. */
 export async function imagePath(directory: string): Promise<string> {
-  const copy = join(directory, 'image');
-  await execa('cp', ['-alT', PREFIX, copy]).catch(() => execa('cp', ['-aT', PREFIX, copy]));
+  const copy = await preparedDirectory(PREFIX, directory, (image) =>
+    execa('cp', ['-alT', PREFIX, image]).catch(() => execa('cp', ['-aT', PREFIX, image])),
+  );
   return `${copy}/bin:/usr/bin:/bin`;
 }
 
@@ -52,10 +54,16 @@ async function send(port: string, command: object, $db = 'admin'): Promise<strin
   return reply;
 }
 
+/** By default, a server starts by writing 200 MB of empty journal. */
+const CHEAPER = [
+  '--wiredTigerEngineConfigString=log=(file_max=10MB,prealloc=false)',
+  '--setParameter=diagnosticDataCollectionEnabled=false',
+];
+
 export async function startMongodb({ directory, start }, ...flags: string[]) {
   const port = `${await freePort()}`;
   const address = ['--bind_ip=127.0.0.1', `--port=${port}`, '--nounixsocket'];
-  await start(`${PREFIX}/bin/mongod`, ['--dbpath', await directory(), ...address, ...flags]);
+  await start(`${PREFIX}/bin/mongod`, ['--dbpath', await directory(), ...address, ...CHEAPER, ...flags]);
   const host = `127.0.0.1:${port}`;
   const command = (document: object, database?: string) => send(port, document, database);
   await until('MongoDB starts', () => command({ ping: 1 }).catch(() => undefined));

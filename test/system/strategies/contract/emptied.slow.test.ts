@@ -7,7 +7,7 @@ import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { locate } from '#test/cluster/backups/services.ts';
 import { IS_LONG } from '#test/support/test-length.ts';
-import { PREFIX, startMongodb } from '#test/system/strategies/mongodb.ts';
+import { imagePath as mongodbPath, PREFIX, startMongodb } from '#test/system/strategies/mongodb.ts';
 import { describeWith, openResources, suiteResources } from '#test/system/strategies/pods.ts';
 import { useServer } from '#test/system/strategies/postgres-backup.ts';
 import { findPostgres } from '#test/system/strategies/postgres-server.ts';
@@ -142,15 +142,13 @@ for (const format of IS_LONG ? (['mariadb', 'mysql'] as const) : (['mariadb'] as
 describeWith([...PROGRAMS, ...(existsSync(PREFIX) ? [] : ['MongoDB'])], 'MongoDB', () => {
   test('an emptied database is a loss, and a view is not counted', async () => {
     const resources = await openResources(onTestFinished);
-    // The pod's user may be unable to enter the directory of the originals.
-    const copy = join(await resources.directory(), 'image');
-    await execa('cp', ['-alT', PREFIX, copy]).catch(() => execa('cp', ['-aT', PREFIX, copy]));
+    const path = await mongodbPath(await resources.directory());
     const { port, command } = await startMongodb(resources);
     const setup = {
       className: 'mongodb',
       application: statefulSet('1Gi', { image: 'mongo:8' }),
       secrets: { db: { host: 'localhost', port } },
-      image: { path: `${copy}/bin:/usr/bin:/bin` },
+      image: { path },
     };
     await expectLoss(setup, 'shop', async (isUsed) => {
       await command({ dropDatabase: 1 }, 'shop');
