@@ -31,6 +31,7 @@ import { startUpSection } from './start-up.section.ts';
 import { storedProgramSection } from './stored-program.section.ts';
 import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
 import { talliesSection } from './tallies.section.ts';
+import { tinyBackupSection } from './tiny-backup.section.ts';
 import { validateSection } from './validate.section.ts';
 import { waitsSection } from './waits.section.ts';
 
@@ -38,7 +39,7 @@ import { waitsSection } from './waits.section.ts';
  * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [--rows A,B] [--baseline BUNDLE] [SECTION...]
  * One table of medians; without names every section runs.
  * --size scales cron-jobs, the default tick of commands, the sections of databases and files, health and the history sections. --rounds applies to action, calendars, validate and the last four, and --namespaces
- * to the history sections. All three apply to backups, --rounds to the repository sections, and --size to repository-helm.
+ * to the history sections. All three apply to backups, --rounds to tiny-backup and the repository sections, and --size to repository-helm.
  * --rows selects rows of network, and --rounds is the number of its idle ticks and status runs.
  * In commands, --rows selects commands by their first word, and --sizes A,B and --stores A,B select the inputs.
  * --baseline also measures another build. CONTRIBUTING.md says in which sections.
@@ -108,6 +109,7 @@ const SECTIONS: readonly Section[] = [
   postgresSection(size, rounds, baseline),
   postgresRestoreSection(size, rounds, baseline),
   postgresPodsSection(size),
+  tinyBackupSection(rounds, baseline),
   mariadbSection(size, rounds, baseline),
   largeMariadbSection('mariadb-large', 1, size, baseline),
   largeMariadbSection('mariadb-four-tables', 4, size, baseline),

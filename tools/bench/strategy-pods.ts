@@ -10,9 +10,6 @@ import { podOf, runnable } from '#test/system/strategies/pod-of.ts';
 import type { NamedBuild } from './section.ts';
 import type { TimedSubjects } from './turns.ts';
 
-/** The tests start rclone with less garbage collection than a real pod has. */
-const DEFAULT_GC = { name: 'GOGC', value: '100' };
-
 /** The application "db" in the namespace "shop". */
 export interface BenchApplication {
   readonly strategy: string;
@@ -61,13 +58,18 @@ function scriptsOf(bundle: string): Record<string, string> {
   return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).scripts : {};
 }
 
-/** Reads the strategy from the checkout that has the bundle, and gives it a volume of its own. */
+/** Reads a shipped strategy from the checkout that has the bundle. */
+export function strategyOf(name: string, bundle: string): ReturnType<typeof runnable> {
+  const manifest = join(bundle, '../../examples/strategies', `${name}.yaml`);
+  return runnable(parse(readFileSync(manifest, 'utf8')).spec, scriptsOf(bundle));
+}
+
+/** Gives the build's strategy a volume of its own. */
 export async function podsOf(
   { strategy, extension, format, root, path, secrets, dataOf }: BenchApplication,
   { bundle, suffix }: NamedBuild,
 ): Promise<StrategyPods> {
-  const manifest = join(bundle, '../../examples/strategies', `${strategy}.yaml`);
-  const spec = runnable(parse(readFileSync(manifest, 'utf8')).spec, scriptsOf(bundle));
+  const spec = strategyOf(strategy, bundle);
   const claims: Claims = { backups: await writableDirectory(join(root, 'volume-')) };
   const names = { Name: 'db', Namespace: 'shop', Record: '{}' };
   let uid = '';
@@ -89,9 +91,7 @@ export async function podsOf(
       Previous: { Artifact },
       Verify: { Check: check },
     };
-    const pod = podOf(strategy, template, variables, {}, spec);
-    for (const { env } of pod.containers) env?.push(DEFAULT_GC);
-    return pod;
+    return podOf(strategy, template, variables, {}, spec);
   }
 
   async function runPod(
