@@ -38,12 +38,16 @@ export interface Deployment {
  * Gives the program's ConfigMaps their owner, and deletes unused ones. A failure is only a warning, because left-over
  * ConfigMaps harm nothing and the next install tries again.
  */
-async function cleanUp({ ports, store, helm }: InstallSession, { program }: NextRevision): Promise<void> {
+async function cleanUp(
+  { ports, store, helm }: InstallSession,
+  { program }: NextRevision,
+  isDeployed: boolean,
+): Promise<void> {
   try {
     // Storing the program again sets the owner. That is the release's ConfigMap, which in a first installation did not
     // exist before Helm ran.
     if (program) await storeProgram(store, program);
-    await deleteUnusedPrograms(store, helm);
+    await deleteUnusedPrograms(store, helm, isDeployed ? program : undefined);
   } catch (error) {
     if (!(error instanceof MinutehandError)) throw error;
     ports.announce?.(notice(`the program's ConfigMaps were not cleaned up: ${error.message}`, 'warning'));
@@ -108,6 +112,8 @@ export async function deploy(
     // `next.values` already has the earlier values that stay, so Helm must not bring back the removed ones.
     '--reset-values',
     '--output=json',
+    // Helm would parse an OpenAPI document for each object, only to learn that the server does the validation.
+    '--disable-openapi-validation',
     ...(forcesConflicts ? await conflictArguments(helm) : []),
   ];
   onFirstWrite();
@@ -116,7 +122,7 @@ export async function deploy(
   const upgrade = ['upgrade', RELEASE, BUILT_CHART, ...flags, ...next.args];
   // Undefined if the user has interrupted the command before Helm could start.
   const result = ports.isStopped() ? undefined : await helm.attempt(upgrade, next.values);
-  await cleanUp(session, next);
+  await cleanUp(session, next, result?.ok === true);
   if (result === undefined) throw interruptionBeforeChange(session);
   if (!result.ok) throw await failureOf(session, result.problem, latestBefore);
   return deploymentOf(result.output);

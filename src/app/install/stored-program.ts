@@ -80,15 +80,26 @@ export async function storeProgram(store: OpenedStore, program: ProgramArchive):
   for (const part of programParts(program, ownership)) await storePart(store, part);
 }
 
-/** Deletes the parts that no revision in Helm's history names, so every `helm rollback` still finds its program. */
-export async function deleteUnusedPrograms(store: OpenedStore, helm: Helm): Promise<void> {
+function withoutProgram(parts: readonly KubeObject[], sha256: string): readonly KubeObject[] {
+  return parts.filter(({ metadata }) => !metadata.name.startsWith(namePrefix(sha256)));
+}
+
+/**
+ * Deletes the parts that no revision in Helm's history names, so every `helm rollback` still finds its program.
+ * @param deployed the program of the newest revision, if that is known without asking Helm
+ */
+export async function deleteUnusedPrograms(
+  store: OpenedStore,
+  helm: Helm,
+  deployed: ProgramArchive | undefined,
+): Promise<void> {
   const listing = await store.listLabelled({ type: CONFIG_MAP, namespace: RELEASE, labels: PART_LABELS });
   // Each revision takes its parts out of this list. Reading one runs Helm, so stop as soon as the list is empty.
-  let unused = objectsIn(listing);
+  let unused = withoutProgram(objectsIn(listing), deployed?.sha256 ?? '');
+  if (unused.length === 0) return;
   for (const revision of (await readRevisions(helm)).toReversed()) {
+    unused = withoutProgram(unused, textAt(await readValues(helm, revision), 'program', 'sha256') ?? '');
     if (unused.length === 0) return;
-    const sha256 = textAt(await readValues(helm, revision), 'program', 'sha256') ?? '';
-    unused = unused.filter(({ metadata }) => !metadata.name.startsWith(namePrefix(sha256)));
   }
   for (const part of unused) await deletePart(store, part);
 }
