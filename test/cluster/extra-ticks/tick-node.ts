@@ -2,8 +2,8 @@
 
 import { mkdir, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { type Container, startContainer } from '#test/cluster/readme/container.ts';
+import { watchPodChanges } from '#test/cluster/readme/pod-changes.ts';
 import { listPods, type Pod, tellState } from '#test/cluster/readme/pods.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 
@@ -36,6 +36,7 @@ export async function startTickNode(server: ApiServer, { bundle, runWorkload, en
   const ticks: TickPod[] = [];
   const started = new Map<string, Promise<unknown>>();
   const failures: unknown[] = [];
+  const changes = watchPodChanges(server);
   let isStopped = false;
 
   async function runTick(pod: Pod): Promise<void> {
@@ -60,7 +61,7 @@ export async function startTickNode(server: ApiServer, { bundle, runWorkload, en
             run(pod).catch((error) => failures.push(error)),
           );
       }
-      await sleep(200);
+      await changes.next();
     }
   }
 
@@ -70,6 +71,7 @@ export async function startTickNode(server: ApiServer, { bundle, runWorkload, en
     /** Throws what went wrong since the start. */
     async stop(): Promise<void> {
       isStopped = true;
+      changes.close();
       await working;
       await Promise.all(started.values());
       if (failures.length > 0) throw failures[0];

@@ -7,8 +7,8 @@ testOnSite(
   async (site) => {
     await site.server.controllerManager(['namespace-controller']);
     const permitted = async () => (await site.values()).workloadNamespaces;
-    await site.kubectl('create namespace sandbox');
-    await site.kubectl('create namespace ledger');
+    await site.createNamespace('sandbox');
+    await site.createNamespace('ledger');
     await site.install('--jobs-in sandbox --wait 0s');
 
     await site.kubectl('delete namespace sandbox');

@@ -57,7 +57,7 @@ testOnSite(
   'an export runs ticks after its first apply and an upgrade, and its removal keeps the Backup',
   async (site) => {
     const { run } = await openShell(site);
-    await site.kubectl('create namespace shop');
+    await site.createNamespace('shop');
     await run(blocks('Write the export')[0] + APPLY);
     await site.tick();
     await site.kubectl('create -f -', BACKUP);
@@ -69,9 +69,7 @@ testOnSite(
     });
 
     await run(EXPORT_AGAIN + APPLY, { bundle: await site.buildNextVersion() });
-    expect((await site.get('cronjob/minutehand')).metadata.labels['app.kubernetes.io/version']).toBe(
-      NEXT_VERSION,
-    );
+    expect((await site.cronJob()).metadata.labels['app.kubernetes.io/version']).toBe(NEXT_VERSION);
     await site.tick();
 
     await run(blocks('Remove it')[0]);
@@ -86,7 +84,7 @@ testOnSite(
   async (site) => {
     const { run, setValues } = await openShell(site);
     const status = () => run('minutehand status -n shop -o json');
-    await site.kubectl('create namespace shop');
+    await site.createNamespace('shop');
     await run(`minutehand install --export minutehand\n${APPLY}`);
     await site.tick();
     await site.kubectl('create -f test/fixtures/install/handed-over.yaml');
@@ -109,7 +107,7 @@ testOnSite(
 
 testOnSite('a release of install moves to an export, which keeps its CronJob and Backup', async (site) => {
   const { run } = await openShell(site);
-  await site.kubectl('create namespace shop');
+  await site.createNamespace('shop');
   await site.install('--jobs-in shop --bucket backups --slack - --wait 0s', {
     input: 'https://hooks.example/SECRET',
   });

@@ -7,7 +7,7 @@ const INVALID = '--set priorityClassName=Not_A_Name';
 
 const pause = (site: Site) =>
   site.kubectl('patch cronjob minutehand -n minutehand -p {"spec":{"suspend":true}}');
-const isPaused = async (site: Site) => (await site.get('cronjob/minutehand')).spec.suspend;
+const isPaused = async (site: Site) => (await site.cronJob()).spec.suspend;
 
 testOnSite(
   "with paused ticks, the printed rollback resumes them, and a plain install drops a failed upgrade's values",
@@ -27,7 +27,7 @@ testOnSite(
 
     // A rollback without the printed additions fails, and marks the failed upgrade as superseded.
     await pause(site);
-    await site.kubectl('create namespace bank');
+    await site.createNamespace('bank');
     await failingInstall(site, `${change} --jobs-in bank`, 1);
     expect((await site.helm('rollback minutehand 3')).code).toBe(1);
     const plain = await site.install('--force-conflicts --wait 0s');

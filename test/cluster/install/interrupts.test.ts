@@ -107,7 +107,7 @@ testOnSite('Ctrl-C at each question says that nothing was changed, and restores 
 testOnSite(
   'Ctrl-C while install writes says what is left, and the printed ways on and back work',
   async (site) => {
-    await site.kubectl('create namespace shop');
+    await site.createNamespace('shop');
     const during = await startGate(site);
     const flags = '--jobs-in shop --wait 0s';
 
@@ -161,7 +161,7 @@ testOnSite(
   'Ctrl-C during the wait and the test message deletes its Job, and the printed commands work',
   async (site) => {
     const { url, received, behave } = await startReceiver('hang');
-    await site.kubectl('create namespace shop');
+    await site.createNamespace('shop');
     const command = startInstall(site, `--jobs-in shop --slack ${url}/hook`);
     await expect.poll(() => received, SOON).toHaveLength(1);
     await command.interrupt();
@@ -170,7 +170,7 @@ testOnSite(
     expect(output).toMatch(
       /the release is installed, but the wait was interrupted.*to wait again, repeat the command/s,
     );
-    expect((await site.get('jobs')).items).toEqual([]);
+    expect(await site.items('jobs')).toEqual([]);
 
     behave('take');
     expect(await runPrinted(site, output, 'to test again')).toBe('default (slack): sent');

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { VERSION } from '#app/session/version.ts';
 import { startReceiver } from '#test/support/receiver.ts';
-import { NEXT_VERSION, testOnSite } from './site.ts';
+import { NEXT_VERSION, testOnSite, WITHOUT_COLLECTOR } from './site.ts';
 
 const names = (objects) => objects.map(({ metadata }) => metadata.name);
 
@@ -9,8 +9,8 @@ testOnSite(
   'a release keeps its values through a rerun and a failed upgrade, and helm test reaches its sink',
   async (site, major) => {
     const { url, received } = await startReceiver();
-    await site.kubectl('create namespace shop');
-    await site.kubectl('create namespace bank');
+    await site.createNamespace('shop');
+    await site.createNamespace('bank');
 
     const first = await site.install('--slack -', { input: `${url}/services/SECRET\n` });
     expect(first).toMatch(
@@ -63,7 +63,7 @@ testOnSite(
     }
     const fourth = await site.install('--force-conflicts --set heartbeat.url=null');
     expect(fourth).toMatch(/Heartbeat +off \(was: on\)/);
-    expect((await site.get('cronjob/minutehand')).spec.suspend).toBe(false);
+    expect((await site.cronJob()).spec.suspend).toBe(false);
 
     // A plain upgrade keeps the program only with the earlier values.
     await site.mustHelm('upgrade minutehand charts/minutehand --reuse-values --set shards=1');
@@ -72,12 +72,13 @@ testOnSite(
       'run minutehand install',
     );
   },
+  WITHOUT_COLLECTOR,
 );
 
 testOnSite(
   'the program survives damage, an upgrade in several parts and a rollback, and an uninstall removes it',
   async (site) => {
-    await site.kubectl('create namespace shop');
+    await site.createNamespace('shop');
     await site.install('--jobs-in shop --wait 0s');
     const original = await site.parts();
     const [{ metadata, binaryData }] = original;
@@ -92,7 +93,7 @@ testOnSite(
     };
     await site.kubectl('create -n minutehand -f -', impostor);
     await site.kubectl('create job damaged --from=cronjob/minutehand -n minutehand');
-    await site.kubectl('wait job/damaged --for=condition=Failed --timeout=90s -n minutehand');
+    await site.logOf('damaged', 'Failed');
     const { stdout } = await site.minutehand('status cronjob/minutehand -n minutehand -o json');
     expect(JSON.parse(stdout).schedules[0].cause).toMatch(/64.*missing or changed; run minutehand install/);
     expect(await site.install()).toContain('A tick has succeeded.');
@@ -135,6 +136,6 @@ testOnSite(
     expect(blocked.output).toContain('to keep the release, run helm rollback minutehand 6 -n minutehand');
     await site.kubectl('delete cronjob payouts -n shop');
     await site.mustHelm('uninstall minutehand');
-    await expect.poll(site.parts, { timeout: 60_000 }).toEqual([]);
+    await expect.poll(site.parts, { timeout: 60_000, interval: 250 }).toEqual([]);
   },
 );

@@ -22,8 +22,8 @@ async function createPolicy(site: Site, rule: object, expression: string, messag
 testOnSite(
   'if a LimitRange rejects the pod, the printed uninstall and a corrected install work, and handovers come first',
   async (site) => {
-    await site.kubectl('create namespace shop');
-    await site.kubectl('create namespace minutehand');
+    await site.createNamespace('shop');
+    await site.createNamespace('minutehand');
     await site.kubectl('create -n minutehand -f -', {
       apiVersion: 'v1',
       kind: 'LimitRange',
@@ -59,7 +59,7 @@ if (IS_LONG)
         'has(object.metadata.ownerReferences)',
         'no bare pods',
       );
-      await site.kubectl('create namespace shop');
+      await site.createNamespace('shop');
       await site.install('--jobs-in shop --wait 0s');
 
       expect((await site.helm('uninstall minutehand')).output).toContain('no bare pods');
@@ -82,7 +82,7 @@ testOnSite(
       'false',
       'Jobs need a team label',
     );
-    await site.kubectl('create namespace shop');
+    await site.createNamespace('shop');
     // With a missed slot, the controller does not wait for the next minute.
     const missSlot = () =>
       site.kubectl(

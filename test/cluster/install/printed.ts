@@ -47,5 +47,5 @@ export async function failingInstall(site: Site, flags: string, code: number) {
 
 export async function expectNoRelease(site: Site) {
   expect((await site.helm('history minutehand')).output).toContain('release: not found');
-  expect((await site.get('cronjobs')).items).toEqual([]);
+  expect(await site.items('cronjobs')).toEqual([]);
 }

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { testOnSite } from './site.ts';
+import { testOnSite, WITHOUT_TICKS } from './site.ts';
 
 const URL = 'https://hooks.example/services/SECRET';
 
@@ -27,7 +27,7 @@ const REFUSALS = [
 testOnSite(
   'wrong values, a dry run and a missing confirmation change nothing, and show no secret URL',
   async (site) => {
-    await site.kubectl('create namespace shop');
+    await site.createNamespace('shop');
     const before = await site.state();
     for (const [flags, code, message] of REFUSALS) {
       const result = await site.minutehand(`install --yes --slack ${URL} ${flags}`);
@@ -57,6 +57,7 @@ testOnSite(
     });
     expect(await site.state()).toBe(before);
   },
+  WITHOUT_TICKS,
 );
 
 testOnSite(
@@ -64,7 +65,8 @@ testOnSite(
   async (site) => {
     await site.kubectl('create -f charts/minutehand/charts/backup-class-crd/crds/crd.yaml');
     await site.kubectl('label crd backupclasses.backups.cozystack.io app.kubernetes.io/part-of-');
-    const crd = () => site.get('crd/backupclasses.backups.cozystack.io');
+    const crd = async () =>
+      JSON.parse(await site.kubectl('get crd backupclasses.backups.cozystack.io -o json'));
     const { metadata } = await crd();
     await site.kubectl('create cronjob ticks --image=minutehand --schedule=@yearly -- minutehand reconcile');
     await site.kubectl('label cronjob ticks app.kubernetes.io/name=minutehand');
@@ -85,4 +87,5 @@ testOnSite(
       'an installation that is no Helm release',
     );
   },
+  WITHOUT_TICKS,
 );

@@ -38,7 +38,7 @@ testOnSite(`what install of ${NEWEST} has made upgrades with its values, and rol
   const { url } = await startReceiver();
   const file = join(site.server.folder, 'values.json');
   await writeFile(file, JSON.stringify(VALUES));
-  await site.kubectl('create namespace shop');
+  await site.createNamespace('shop');
   const flags = `--slack ${url}/hook --jobs-in shop --bucket backups/production --values ${file} --set program.image=${NODE_IMAGE}`;
 
   const releasedPreview = await installAsJson(site, `${flags} --dry-run`, bundle);

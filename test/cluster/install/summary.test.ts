@@ -1,13 +1,12 @@
 import { expect } from 'vitest';
 import { LAST_COMPLETED_ANNOTATION } from '#core/object/annotations.ts';
 import { startReceiver } from '#test/support/receiver.ts';
-import { OWN_IMAGE, type Site, testOnSite } from './site.ts';
+import { OWN_IMAGE, type Site, testOnSite, WITHOUT_COLLECTOR } from './site.ts';
 
 /** Runs the summary's pod with the chart's account, and returns its log. */
 async function sendSummary(site: Site, job: string): Promise<string> {
   await site.kubectl(`create job ${job} --from=cronjob/minutehand-summary -n minutehand`);
-  await site.kubectl(`wait job/${job} --for=condition=Complete --timeout=90s -n minutehand`);
-  return site.kubectl(`logs job/${job} -n minutehand`);
+  return site.logOf(job);
 }
 
 testOnSite(
@@ -15,7 +14,7 @@ testOnSite(
   async (site) => {
     const { url, received } = await startReceiver();
     const lastMessage = (): string => JSON.parse(String(received.at(-1)?.body)).text;
-    await site.kubectl('create namespace shop');
+    await site.createNamespace('shop');
     await site.kubectl('create cronjob report -n shop --image=busybox --schedule=@yearly');
     await site.kubectl('patch cronjob report -n shop -p {"spec":{"suspend":true}}');
     await site.kubectl('create cronjob audit -n shop --image=busybox --schedule=@yearly');
@@ -69,4 +68,5 @@ testOnSite(
     await sendSummary(site, 'third');
     expect(lastMessage()).toContain('Last successful tick: 2026-01-01T00:00:00Z. Ticks have stopped');
   },
+  WITHOUT_COLLECTOR,
 );

@@ -2,15 +2,16 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect } from 'vitest';
+import { namesOf } from '#test/cluster/world/api.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { OWN_IMAGE, type Site, testOnSite } from './site.ts';
 
-const SOON = { timeout: 30_000 };
+const SOON = { timeout: 30_000, interval: 200 };
 
 async function testObjects(site: Site): Promise<string[]> {
-  const names = await site.kubectl('get jobs,pods -n minutehand -o name');
-  return names.match(/.*notify-test.*/g) ?? [];
+  const objects = [...(await site.items('jobs')), ...(await site.items('pods'))];
+  return namesOf(objects).filter((name) => name.includes('notify-test'));
 }
 
 const retryCommand = (output: string): string => /to test again, run minutehand (.*)/.exec(output)[1];
@@ -25,7 +26,7 @@ testOnSite(
       seen = received.length;
       return paths.sort();
     }
-    await site.kubectl('create namespace minutehand');
+    await site.createNamespace('minutehand');
     await site.kubectl('label namespace minutehand pod-security.kubernetes.io/enforce=restricted');
 
     behave({ status: 404, text: 'no_service' });

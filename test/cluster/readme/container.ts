@@ -58,6 +58,8 @@ async function startMinutehand(server: ApiServer, pod: Pod, images: string, env:
       KUBECONFIG: kubeconfig,
       KUBERNETES_SERVICE_HOST: '10.0.0.1',
       KUBERNETES_SERVICE_PORT: '443',
+      // An image has the compiled code too. The loader unpacks the program to a new path each time.
+      ...(command === undefined && { NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'] }),
       ...env,
     },
   });

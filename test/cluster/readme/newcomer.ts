@@ -5,6 +5,7 @@ import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { type Binary, readAssets } from '#test/cluster/support/assets.ts';
 import type { StartedProcess } from '#test/cluster/support/started-process.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';
+import { cheapSettings } from '#test/support/cheap-settings.ts';
 
 const ROOT = resolve(import.meta.dirname, '..', '..', '..');
 /** As much of a clone as the commands touch. */
@@ -48,6 +49,7 @@ export async function newcomerAt(server: ApiServer, programs: readonly Binary[] 
   await cp(join(import.meta.dirname, 'docker.sh'), join(tools, 'docker'));
   await chmod(join(tools, 'docker'), 0o755);
   const env = {
+    ...cheapSettings(),
     HOME: home,
     PATH: `${clone}/bin:${tools}:${process.env['PATH']}`,
     IMAGES: images,

@@ -2,13 +2,12 @@ import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:https';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { type Container, startContainer } from './container.ts';
+import { watchPodChanges } from './pod-changes.ts';
 import { bind, forget, listPods, type Pod, register, tellState } from './pods.ts';
 
 const NAME = 'stand-in';
-const PAUSE = 200;
 
 /** Stands for the scheduler and for a node with its kubelet: pods of some namespaces run as processes. */
 export interface Node {
@@ -61,6 +60,7 @@ export async function startNode(
   const containers = new Map<string, Container>();
   const kubelet = await serveLogs(server, containers);
   await register(server, NAME, kubelet.port);
+  const changes = watchPodChanges(server);
   let last: string | undefined;
   let isStarting = false;
   let isStopped = false;
@@ -91,7 +91,7 @@ export async function startNode(
   async function work(): Promise<void> {
     while (!isStopped) {
       await look();
-      await sleep(PAUSE);
+      await changes.next();
     }
   }
 
@@ -102,9 +102,11 @@ export async function startNode(
     startPods: (words) => {
       last = words;
       isStarting = true;
+      changes.wake();
     },
     stop: async () => {
       isStopped = true;
+      changes.close();
       kubelet.close();
       for (const { child } of containers.values()) child.kill('SIGKILL');
       await working;
