@@ -4,7 +4,7 @@ import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments, stringify } from 'yaml';
 import { findProgram } from '#test/support/find-program.ts';
-import { HELM, helmChart } from '#test/support/helm.ts';
+import { HELM, helmChart, renderedObjects } from '#test/support/helm.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const read = (path: string) => readFileSync(path, 'utf8');
@@ -29,9 +29,10 @@ const asHelm = (values: string, ...flags: string[]) =>
   template(values, ['apps/v1/Deployment', 'apps/v1/Scale'], ...flags);
 
 const crdsIn = (text: string) =>
-  documentsOf(text)
-    .filter(({ kind }) => kind === 'CustomResourceDefinition')
-    .map(({ metadata, spec }) => ({ ...metadata, plural: spec.names.plural }));
+  renderedObjects(text, 'CustomResourceDefinition').map(({ metadata, spec }) => ({
+    ...metadata,
+    plural: spec.names.plural,
+  }));
 
 describe.skipIf(!HELM)('the chart under each deployer (needs helm)', () => {
   test.skipIf(!findProgram('kustomize'))(
@@ -118,7 +119,7 @@ describe.skipIf(!HELM)('the chart under each deployer (needs helm)', () => {
     const [, release] = documentsOf(read('examples/gitops/flux/minutehand/release.yaml'));
     const application = parse(read('examples/argo-cd/chart-application.yaml'));
     expect(parse(application.spec.source.helm.values)).toEqual(release.spec.values);
-    const objects = documentsOf(await asArgoCd(stringify(release.spec.values)));
+    const objects = renderedObjects(await asArgoCd(stringify(release.spec.values)), 'BackupClass');
     for (const example of ['flux', 'argo-cd']) {
       const plan = parse(read(`examples/gitops/${example}/backups/plan.yaml`));
       expect(objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`)).toContain(

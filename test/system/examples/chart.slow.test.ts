@@ -1,17 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
-import { parse, parseAllDocuments, stringify } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { podNamespacesOf } from '#app/install/manifest.ts';
 import type { JsonObject } from '#core/object/object.ts';
-import { HELM, helmChart, modeValues } from '#test/support/helm.ts';
+import { HELM, helmChart, modeValues, renderedObjects } from '#test/support/helm.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { objects, policyFiles, texts } from '#test/system/policies/read-policies.ts';
 
 const TICK_SECONDS = { name: 'MINUTEHAND_TICK_SECONDS', value: '50' };
-const documentsOf = (text: string) => parseAllDocuments(text).flatMap((document) => document.toJS() ?? []);
 const render = async (values: string, kind: string) =>
-  documentsOf(await helmChart(['template', '--namespace=ops'], values)).filter((one) => one.kind === kind);
+  renderedObjects(await helmChart(['template', '--namespace=ops'], values), kind);
 
 function permissions(roles: readonly JsonObject[]): readonly string[] {
   const all = roles
@@ -289,7 +288,7 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     ['workloadNamespaces: ["*"], handover: [cronJob], config: {namespaces: [a]}', ['a']],
     ['workloadNamespaces: ["*"], handover: [cronJob]', 'all'],
   ])('with the values {%s}, the account can run pods in %j', async (values, namespaces) => {
-    const objects = documentsOf(await helmChart(['template'], `{${values}}`));
+    const objects = await render(`{${values}}`, '\\w*Role\\w*');
     expect(podNamespacesOf({ objects, ticks: undefined })).toEqual(namespaces);
   });
 
@@ -321,7 +320,7 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     ];
     const granted = async (enabled: boolean) => {
       const values = stringify({ health: { enabled }, config: { forecastKinds } });
-      const roles = documentsOf(await helmChart(['template'], values));
+      const roles = await render(values, '\\w*Role');
       return permissions(roles).filter((one) => one.endsWith('.example'));
     };
     expect(await granted(true)).toEqual([

@@ -1,8 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { HELM } from '#test/support/helm.ts';
-import { runMinutehand } from '#test/support/run-cli.ts';
-import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { bothSides, reusedClone } from '#test/support/reused-clone.ts';
 
 type Tree = Record<string, string>;
 
@@ -13,22 +12,15 @@ function readExample(name: string): Tree {
   );
 }
 
+const inClone = reusedClone();
+
 async function run(command: string, tree: Tree) {
-  const cwd = await temporaryFolder(tree);
-  const { code, stdout } = await runMinutehand(`${command} -o json --now 2027-03-08T12:00:00Z`.split(' '), {
-    cwd,
-  });
+  const { code, stdout } = await inClone(`${command} -o json --now 2027-03-08T12:00:00Z`, tree);
   return { code, ...JSON.parse(stdout) };
 }
 
-function diff(base: Tree, head: Tree) {
-  const under = (name: string, tree: Tree) =>
-    Object.entries(tree).map(([file, text]) => [`${name}/${file}`, text]);
-  return run(
-    'diff --repo head --base base --fail-on recommended',
-    Object.fromEntries([...under('base', base), ...under('head', head)]),
-  );
-}
+const diff = (base: Tree, head: Tree) =>
+  run('diff --repo head --base base --fail-on recommended', bothSides(base, head));
 
 const layer = (name: string, more = '', source = 'flux-system') => `apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization

@@ -9,13 +9,16 @@ import { CLUSTER, type ClusterObject, documentsOf } from './cluster-files.ts';
 const assets = readAssets();
 const missing = missingReason(assets, ['kubectl']);
 
-function build(folder: string): readonly ClusterObject[] {
+function runKustomize(folder: string): readonly ClusterObject[] {
   const { status, stdout, stderr } = spawnSync(assets.path('kubectl'), ['kustomize', folder], {
     encoding: 'utf8',
   });
   expect({ folder, status, stderr }).toEqual({ folder, status: 0, stderr: '' });
   return documentsOf(stdout);
 }
+
+const built = new Map<string, readonly ClusterObject[]>();
+const build = (folder: string) => built.getOrInsertComputed(folder, runKustomize);
 
 function idsOf(objects: readonly ClusterObject[]): readonly string[] {
   return objects

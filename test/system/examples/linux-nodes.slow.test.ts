@@ -1,8 +1,7 @@
 /** The images exist only for Linux, and a cluster's Windows nodes need not have a taint. */
 import { describe, expect, test } from 'vitest';
-import { parseAllDocuments } from 'yaml';
 import { withSettings } from '#backups/driver/job/pod-settings.ts';
-import { HELM, helmChart } from '#test/support/helm.ts';
+import { HELM, helmChart, renderedObjects } from '#test/support/helm.ts';
 
 const OS = 'kubernetes.io/os';
 const BETA_OS = 'beta.kubernetes.io/os';
@@ -21,7 +20,7 @@ const SPREAD = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecuti
 
 async function render(values: object) {
   const text = await helmChart(['template', 'minutehand'], JSON.stringify(values));
-  return parseAllDocuments(text).flatMap((document) => document.toJS() ?? []);
+  return renderedObjects(text, 'CronJob|Pod|BackupClass|JobBackupStrategy');
 }
 
 function chartSelectors(objects): object {

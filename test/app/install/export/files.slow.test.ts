@@ -36,7 +36,7 @@ async function copyOfBuild(): Promise<string> {
   return directory;
 }
 
-describe.skipIf(!HELM)('install --export (needs helm)', { timeout: 120_000 }, () => {
+describe.skipIf(!HELM)('install --export (needs helm)', () => {
   test('a first export stores its flags as values, and has no Secret and no hook', async () => {
     const tree = await firstExport();
     expect(parse(tree[VALUES])).toEqual({

@@ -4,14 +4,16 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
+import { checksumOf } from '#source/program-archive.ts';
 import { blocksOf, sectionOf } from '#test/cluster/readme/blocks.ts';
 import { findProgram } from '#test/support/find-program.ts';
 import { HELM } from '#test/support/helm.ts';
-import { runMinutehand } from '#test/support/run-cli.ts';
-import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { bothSides, reusedClone } from '#test/support/reused-clone.ts';
 import { exported, readTree, type Tree, WITH_BACKUPS } from './workspace.ts';
 
 const PROGRAM = 'minutehand/program.yaml';
+const MAIN = 'minutehand/minutehand.yaml';
+const VALUES = 'minutehand/values.yaml';
 const HANDED_OVER = readFileSync('test/fixtures/install/handed-over.yaml', 'utf8');
 
 function installSection(guide: string): string {
@@ -36,34 +38,48 @@ function argoFiles(): Tree {
   return readTree(resolve('examples/gitops/argo-cd'));
 }
 
+const inClone = reusedClone();
+
 async function run(line: string, tree: Tree) {
-  const cwd = await temporaryFolder(tree);
-  const { code, stdout, stderr } = await runMinutehand(`${line} --now 2027-03-08T12:00:00Z`.split(' '), {
-    cwd,
-  });
+  const { code, stdout, stderr } = await inClone(`${line} --now 2027-03-08T12:00:00Z`, tree);
   return { code, text: (stdout + stderr).replace(/\s+/g, ' ') };
 }
 
-function diff(base: Tree, head: Tree) {
-  const under = (name: string, tree: Tree) =>
-    Object.entries(tree).map(([file, text]) => [`${name}/${file}`, text]);
-  const both = Object.fromEntries([...under('base', base), ...under('head', head)]);
-  return run('diff --repo head --base base --fail-on recommended', both);
+const diff = (base: Tree, head: Tree) =>
+  run('diff --repo head --base base --fail-on recommended', bothSides(base, head));
+
+const PART = /(?<=": ")[\w+/=]{400,}/g;
+
+/** Keeps only the start of each part of the program, because reading 1.5 MB takes most of a command's time. */
+function withShortProgram(tree: Tree): Tree {
+  const program = tree[PROGRAM].replace(PART, (part) => part.slice(0, 400));
+  const [before, after] = [tree[PROGRAM], program].map((text) => checksumOf(text.match(PART)));
+  const renamed = (text: string) =>
+    text.replaceAll(before, after).replaceAll(before.slice(0, 12), after.slice(0, 12));
+  return { ...tree, [PROGRAM]: renamed(program), [MAIN]: renamed(tree[MAIN]) };
 }
 
-let first: Promise<Tree> | undefined;
+const exports = new Map<string, Promise<Tree>>();
+
+/** The guide's export, or the next one after these edits of its values. */
+function exportWith(values = ''): Promise<Tree> {
+  return exports.getOrInsertComputed(values, async () =>
+    values === '' ? exported({}, WITH_BACKUPS) : exported({ ...(await exportWith()), [VALUES]: values }),
+  );
+}
 
 describe.skipIf(!HELM || !findProgram('kustomize')).each([
   ['Flux', fluxFiles],
   ['Argo CD', argoFiles],
-])('an export under %s (needs helm and kustomize)', { timeout: 120_000 }, (_, ownFiles) => {
-  async function repository(): Promise<Tree> {
-    first ??= exported({}, WITH_BACKUPS);
-    return { ...(await first), ...ownFiles() };
-  }
+])('an export under %s (needs helm and kustomize)', (_, ownFiles) => {
+  const repository = async (values?: string) => ({
+    ...withShortProgram(await exportWith(values)),
+    ...ownFiles(),
+  });
 
   test('as in the guide, it passes validate --strict', async () => {
-    expect(await run('validate --strict --repo .', await repository())).toMatchObject({ code: 0 });
+    const whole = { ...(await exportWith()), ...ownFiles() };
+    expect(await run('validate --strict --repo .', whole)).toMatchObject({ code: 0 });
   });
 
   test.each([
@@ -86,23 +102,23 @@ describe.skipIf(!HELM || !findProgram('kustomize')).each([
 
   test('an edit of values.yaml fails diff and validate until a new export has followed it', async () => {
     const base = await repository();
-    const values = base['minutehand/values.yaml'].replace('backups/production', 'backups/other');
-    const edited = { ...base, 'minutehand/values.yaml': values };
+    const values = base[VALUES].replace('backups/production', 'backups/other');
+    const edited = { ...base, [VALUES]: values };
     const failure = {
       code: 3,
       text: expect.stringMatching(/run minutehand install --export \S*minutehand,/),
     };
     expect(await diff(base, edited)).toEqual(failure);
     expect(await run('validate --repo .', edited)).toEqual(failure);
-    const renewed = await diff(base, await exported(edited));
+    const renewed = await diff(base, await repository(values));
     expect(renewed).toEqual({ code: 0, text: expect.stringContaining('backups/other') });
     expect(renewed.text).not.toContain('values.yaml');
   });
 
   test('with workloadNamespaces: ["*"], diff shows the value, and passes a handover in any namespace', async () => {
     const base = await repository();
-    const values = stringify({ ...parse(base['minutehand/values.yaml']), workloadNamespaces: ['*'] });
-    const head = await exported({ ...base, 'minutehand/values.yaml': values });
+    const values = stringify({ ...parse(base[VALUES]), workloadNamespaces: ['*'] });
+    const head = await repository(values);
     const { code, text } = await diff(base, {
       ...head,
       'backups/payouts.yaml': HANDED_OVER.replace('shop', 'default'),

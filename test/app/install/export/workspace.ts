@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { expect } from 'vitest';
 import { sharedBundle } from '#test/support/build-bundle.ts';
+import { cheapSettings } from '#test/support/cheap-settings.ts';
 import { HELM } from '#test/support/helm.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
@@ -20,7 +21,7 @@ export function readTree(cwd: string): Tree {
 /** Runs the built command in a new directory with these files. It has Helm, and no cluster. */
 export async function runExport(tree: Tree, flags = '', { helm = HELM, bundle = sharedBundle() } = {}) {
   const cwd = await temporaryFolder(tree);
-  const env = { PATH: dirname(helm), HOME: await temporaryFolder() };
+  const env = { ...cheapSettings(), PATH: dirname(helm), HOME: await temporaryFolder() };
   const words = [bundle, ...`install --export minutehand ${flags}`.trim().split(' ')];
   const options = { cwd, env, extendEnv: false, reject: false };
   const { exitCode: code, stdout, stderr } = await execa(process.execPath, words, options);

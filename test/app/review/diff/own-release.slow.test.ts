@@ -1,8 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { HELM } from '#test/support/helm.ts';
-import { runMinutehand } from '#test/support/run-cli.ts';
-import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { bothSides, reusedClone } from '#test/support/reused-clone.ts';
 
 type Tree = Record<string, string>;
 
@@ -19,12 +18,11 @@ function edited(tree: Tree, file: string, from: string | RegExp, to: string): Tr
   return { ...tree, [file]: text };
 }
 
+const inClone = reusedClone();
+
 async function diff(base: Tree, head: Tree): Promise<{ code: number; text: string }> {
-  const under = (name: string, tree: Tree) =>
-    Object.entries(tree).map(([file, text]) => [`${name}/${file}`, text]);
-  const cwd = await temporaryFolder(Object.fromEntries([...under('base', base), ...under('head', head)]));
   const line = 'diff --repo head --base base --fail-on recommended --now 2027-01-12T12:20:00Z';
-  const { code, stdout, stderr } = await runMinutehand(line.split(' '), { cwd });
+  const { code, stdout, stderr } = await inClone(line, bothSides(base, head));
   return { code, text: (stdout + stderr).replace(/\s+/g, ' ') };
 }
 

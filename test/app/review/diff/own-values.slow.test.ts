@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { HELM } from '#test/support/helm.ts';
-import { runMinutehand } from '#test/support/run-cli.ts';
-import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { bothSides, reusedClone } from '#test/support/reused-clone.ts';
 import { matrix } from '#test/support/test-length.ts';
 
 const EXAMPLES = {
@@ -34,6 +33,14 @@ function casesFor<Case>(kind: string, cases: readonly Case[]): Case[] {
   return cells.filter(([, column]) => column === kind).map(([one]) => one);
 }
 
+const inClone = reusedClone();
+const side = (text: string) => ({
+  'kustomization.yaml': 'resources: [all.yaml]',
+  'all.yaml': `${text}---\n${APPS}`,
+});
+const onSides = (line: string, base: string, head: string) =>
+  inClone(`${line} --repo head`, bothSides(side(base), side(head)));
+
 describe.skipIf(!HELM).each(Object.keys(EXAMPLES))(
   "the guide's %s, whose chart is elsewhere (needs helm)",
   (kind) => {
@@ -41,18 +48,11 @@ describe.skipIf(!HELM).each(Object.keys(EXAMPLES))(
       /^( +)backups: .*\n +workloadNamespaces: .*\n/m,
       (_, indent) => VALUES.map((value) => `${indent}${value}\n`).join(''),
     );
-    const side = (name: string, text: string) => ({
-      [`${name}/kustomization.yaml`]: 'resources: [all.yaml]',
-      [`${name}/all.yaml`]: `${text}---\n${APPS}`,
-    });
     async function run(line: string, from: string | RegExp, to: string) {
-      const cwd = await temporaryFolder({
-        ...side('base', release),
-        ...side('head', release.replace(from, to)),
-      });
-      const { code, stdout, stderr } = await runMinutehand(
-        `${line} --repo head --now 2027-01-12T12:20:00Z`.split(' '),
-        { cwd },
+      const { code, stdout, stderr } = await onSides(
+        `${line} --now 2027-01-12T12:20:00Z`,
+        release,
+        release.replace(from, to),
       );
       return [code, (stdout + stderr).replace(/\s+/g, ' ')];
     }
@@ -69,8 +69,7 @@ describe.skipIf(!HELM).each(Object.keys(EXAMPLES))(
 
     test('removing encryptionSecret says that backups stop being encrypted', async () => {
       const encrypted = release.replace('bucket: production', '$&, parameters: { encryptionSecret: key }');
-      const cwd = await temporaryFolder({ ...side('base', encrypted), ...side('head', release) });
-      const { stdout } = await runMinutehand(['diff', '--repo', 'head', '--base', 'base'], { cwd });
+      const { stdout } = await onSides('diff --base base', encrypted, release);
       expect(stdout).toMatch(
         /Plan shop\/db.*\n +warning +EncryptionRemoved: its backups stop being encrypted/,
       );
@@ -79,8 +78,7 @@ describe.skipIf(!HELM).each(Object.keys(EXAMPLES))(
 
     test('setting encryption to none says that backups are stored unencrypted', async () => {
       const ended = release.replace('bucket: production', '$&, parameters: { encryption: none }');
-      const cwd = await temporaryFolder({ ...side('base', release), ...side('head', ended) });
-      const { stdout } = await runMinutehand(['diff', '--repo', 'head', '--base', 'base'], { cwd });
+      const { stdout } = await onSides('diff --base base', release, ended);
       expect(stdout).toContain('EncryptionRemoved: its backups are stored unencrypted, even if');
     });
 
