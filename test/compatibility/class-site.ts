@@ -10,6 +10,7 @@ import { type ApiServer, startApiServer } from '#test/cluster/support/api-server
 import { until } from '#test/cluster/support/until.ts';
 import { create, patchStatus } from '#test/cluster/world/api.ts';
 import { freePort } from '#test/support/free-port.ts';
+import { renderedObjects } from '#test/support/helm.ts';
 import { RELEASED, readAll, released } from './interfaces.ts';
 
 const PASSWORD = 'open $esame';
@@ -60,7 +61,7 @@ export function plan(name: string, backupClassName: string = plans[name].class) 
 export async function chartClasses(root: string) {
   const helm = execa({ cwd: root, input: JSON.stringify({ workloadNamespaces: ['default'], ...values }) });
   const { stdout } = await helm`helm template minutehand charts/minutehand --kube-version 1.34.0 -f -`;
-  return objectsOf(stdout).filter(({ kind }) => /^(BackupClass|JobBackupStrategy)$/.test(kind));
+  return renderedObjects(stdout, 'BackupClass|JobBackupStrategy');
 }
 
 async function startMariadb(server: ApiServer, root: string) {

@@ -7,7 +7,7 @@ import { run } from './recordings.ts';
 
 const USERS_FILES = ['minutehand/values.yaml', 'minutehand/kustomization.yaml'];
 
-describe.each(releasesWith('export'))('an export of %s', { timeout: 120_000 }, (release) => {
+describe.each(releasesWith('export'))('an export of %s', (release) => {
   const files: Files = unpacked(`${release}/export`);
   const validate = (tree: Files) => inDirectory(tree, (cwd) => run('validate --repo minutehand', cwd));
 

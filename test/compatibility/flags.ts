@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { parse, parseAllDocuments } from 'yaml';
 import { typesOf } from '#core/kind/types-of.ts';
 import { lazy } from '#core/object/lazy.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import { CLAIM, EVENT, LEASE, STATEFUL_SET } from '#core/object/resource.ts';
 import { POD } from '#kubernetes/api/resources.ts';
 import { fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
@@ -73,12 +74,27 @@ spec: {policyName: deny, validationActions: [Deny]}
 /** The commands that were added after a7072dc9 need Plans, strategies and Backups with records. */
 const SITE = join(RELEASED, '0.2.0-56adae44');
 const strategies = lazy(() => unpacked('interfaces/strategies'));
-const siteFiles = (): Files => ({
+
+/** A released strategy as JSON. Its scripts would take most of each command's time, and no flag depends on them. */
+function withoutScripts(file: string): string {
+  const strategy = parse(strategies()[file]);
+  for (const name of Object.keys(strategy.spec.scripts ?? {})) strategy.spec.scripts[name] = ':';
+  return JSON.stringify(strategy);
+}
+
+const siteWith = (read: (file: string) => string): Files => ({
   'in/site.yaml': readAll(SITE, 'strategies/statefulsets.yaml'),
-  'in/postgres.yaml': strategies()['postgres-s3.yaml'],
-  'in/redis.yaml': strategies()['redis-s3.yaml'],
+  'in/postgres.yaml': read('postgres-s3.yaml'),
+  'in/redis.yaml': read('redis-s3.yaml'),
   'in/backups.yaml': readAll(SITE, 'backups.yaml'),
 });
+const wholeSite = lazy(() => siteWith((file) => strategies()[file]));
+const shortSite = lazy(() => siteWith(withoutScripts));
+
+const parsed = new Map<string, KubeObject[]>();
+const objectsOf = (text: string): KubeObject[] =>
+  structuredClone(parsed.getOrInsertComputed(text, () => parseAllDocuments(text).map((one) => one.toJS())));
+
 const SINKS =
   'notifications: {sinks: [{name: a, type: webhook, urlFile: hook}, {name: b, type: slack, urlFile: hook}]}';
 
@@ -100,13 +116,18 @@ function printedFacts(stdout: string): string[] {
 }
 
 /** The exit code, requests, new files and printed values of a line. `URL` stands for a server on loopback, and `BUCKET` for a copy of the recorded bucket. */
-export async function lineFacts(run: Run, line: string, describe = printedFacts): Promise<string[]> {
-  const site = /^(coverage|verify|import|restore|download|delete) /.test(line) ? siteFiles() : undefined;
+export async function lineFacts(
+  run: Run,
+  line: string,
+  describe = printedFacts,
+  siteFiles = shortSite,
+): Promise<string[]> {
+  const site = /^(coverage|verify|import|restore|download|delete) /.test(line)
+    ? { ...siteFiles() }
+    : undefined;
   // An import must find the Backups missing.
   if (site && line.startsWith('import')) site['in/backups.yaml'] = '';
-  const objects = line.includes('--kubeconfig')
-    ? Object.values(site ?? MANIFESTS).flatMap((text) => parseAllDocuments(text).map((one) => one.toJS()))
-    : [];
+  const objects = line.includes('--kubeconfig') ? Object.values(site ?? MANIFESTS).flatMap(objectsOf) : [];
   const isLogs = line.startsWith('logs ');
   const api = await fakeApiServer({
     kinds: [
@@ -218,7 +239,12 @@ export async function commandFacts(run: Run): Promise<Facts> {
     `resume etcddefragpolicy monthly-full nightly -n vault-a ${CLUSTER}`,
   ]) {
     const now = line.startsWith('notify') ? '' : ` ${SITE_NOW}`;
-    facts[line] = await lineFacts(run, `${line}${now} -o json`, (stdout) => jsonFacts(JSON.parse(stdout)));
+    facts[line] = await lineFacts(
+      run,
+      `${line}${now} -o json`,
+      (stdout) => jsonFacts(JSON.parse(stdout)),
+      wholeSite,
+    );
   }
   return facts;
 }
