@@ -7,7 +7,6 @@ import { execa } from 'execa';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { BACKUP_JOB } from '#backups/api/resources.ts';
 import type { JsonObject } from '#core/object/object.ts';
-import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';
 import { causeText } from '#kubernetes/pods/cause.ts';
@@ -27,7 +26,6 @@ import { request } from './support/request.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import {
-  APPLY,
   create,
   createNamespace,
   listAll,
@@ -81,8 +79,8 @@ async function runAsPod(args: readonly string[]) {
   return runInProcess([...local, '--kubeconfig', await server.kubeconfigFor(token)]);
 }
 
-const tick = (minutes: number, ...flags: string[]) =>
-  runAsPod(['reconcile', '--config', '/config/config.yaml', '--now', inMinutes(minutes), ...flags]);
+const tick = (now: string, ...flags: string[]) =>
+  runAsPod(['reconcile', '--config', '/config/config.yaml', '--now', now, ...flags]);
 
 function job(namespace: string, name: string, owner: string | undefined, annotations: JsonObject = {}) {
   const apiVersion = owner === 'CronJob' ? 'batch/v1' : 'backups.cozystack.io/v1alpha1';
@@ -179,12 +177,12 @@ function handoverLimits(): void {
     const spec = { suspend: true, concurrencyPolicy: 'Replace', successfulJobsHistoryLimit: 0 };
     for (const namespace of ['orchard', 'default'])
       await create(server, CRON_JOB, cronJob(`${namespace}/report`, { metadata: HANDOVER, spec }));
-    await tick(2);
-    const { code, stderr } = await tick(4);
+    await tick(inMinutes(2));
+    const { code, stderr } = await tick(inMinutes(4));
     expect([code, stderr]).toEqual([3, expect.stringContaining('`workloadNamespaces`')]);
     expect(stderr).not.toContain('orchard/report');
     // The kubelet copies the end of a failed tick's log into the pod's status.
-    const log = (await tick(4, '--log-format=json')).stdout.slice(-2048);
+    const log = (await tick(inMinutes(4), '--log-format=json')).stdout.slice(-2048);
     const containerStatuses = [{ name: 'tick', state: { terminated: { exitCode: 3, message: log } } }];
     const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'tick' }, status: { containerStatuses } };
     expect(causeText(podCause(pod)?.cause)).toMatch(
@@ -211,8 +209,10 @@ function jobDriverLimits(): void {
       { verb: 'get', group: 'apps.cozystack.io', resource: 'redises' },
     );
     await aggregation.stop();
-    await tick(6);
-    const { stderr } = await tick(6);
+    // The Plans are due every minute, so both ticks need the same time.
+    const now = inMinutes(6);
+    await tick(now);
+    const { stderr } = await tick(now);
     expect(stderr).toContain('`workloadNamespaces`');
     const { items = [] } = await mustRequest(
       server,
@@ -293,103 +293,30 @@ function uninstalling(): void {
       MERGE,
     );
 
-  test.each([
-    ['handover: [cronJob]\nworkloadNamespaces: [default]', 'healthy', 'succeeded'],
-    ['config: {cronJob: manage}', 'healthy', 'succeeded'],
-    ['handover: [cronJob]\nworkloadNamespaces: [listed]', 'invalid', "add default to the chart's value"],
-    ['handover: [cronJob]\nconfig: {namespaces: [listed]}', 'invalid', 'ticks ignore it'],
-    ['handover: [cronJob]\nconfig: {selector: team=a}', 'invalid', 'ticks ignore it'],
-    ['handover: [cronJob]\nsuspend: true', 'unknown', 'CronJob is suspended'],
-    ['handover: [cronJob]\nextraArgs: [--dry-run=server]', 'unknown', 'only previews changes'],
-    ['config: {cronJob: manage}\nextraArgs: [--dry-run, server]', 'unknown', 'only previews changes'],
-    ['handover: []', 'invalid', "add cronJob to the chart's value handover"],
-  ])('with %j, a nightly schedule that has just succeeded is %s', async (values, health, message) => {
-    const where = { type: CRON_JOB, namespace: 'default', name: 'nightly' };
+  // system/examples/chart-status has the other values, and failing ticks.
+  test('Helm warns of a missing handover, and a handed-over schedule is healthy only in workloadNamespaces', async () => {
     const spec = { suspend: true, schedule: '0 3 * * *', timeZone: 'UTC' };
-    await create(server, CRON_JOB, cronJob('default/nightly', { metadata: HANDOVER, spec }));
-    onTestFinished(async () => void (await mustRequest(server, 'DELETE', pathOf(where))));
-    await patchStatus(server, where, { lastScheduleTime: at('03:00'), lastSuccessfulTime: at('03:01') });
-    const notes = await install(values, {});
-    await tickSucceededAt(at('03:59'));
-    expect(notes.includes('handover does not list cronJob')).toBe(values === 'handover: []');
-    const flags = ['-n', 'default', '-o', 'json', '--now', at('04:00'), '--kubeconfig', server.kubeconfig];
-    // With --config, the excluded schedules are not read at all.
-    for (const more of message === 'ticks ignore it' ? [[]] : [[], ['--config', await mountConfig()]]) {
-      const { stdout } = await runInProcess(['status', 'cronjob/nightly', ...flags, ...more]);
-      expect(JSON.parse(stdout).schedules).toMatchObject([
-        { health, message: expect.stringContaining(message) },
-      ]);
-    }
-    const explained = await runInProcess(['explain', 'cronjob/nightly', ...flags]);
-    expect(explained.stderr).not.toContain('ticks ignore this schedule');
-  });
-
-  test.each([
-    ['handed over', 'handover: [cronJob]', { metadata: HANDOVER }, true],
-    ['managed', 'config: {cronJob: manage}', {}, true],
-    ['observed', 'handover: [cronJob]', {}, false],
-  ])(
-    'failing ticks make a nightly schedule unknown unless it is observed or they exit with 3: %s',
-    async (_, values, more, isOurs) => {
-      const where = { type: CRON_JOB, namespace: 'default', name: 'nightly' };
-      const spec = { suspend: 'metadata' in more, schedule: '0 3 * * *', timeZone: 'UTC' };
-      await create(server, CRON_JOB, cronJob('default/nightly', { ...more, spec }));
+    for (const namespace of ['default', 'listed']) {
+      const where = { type: CRON_JOB, namespace, name: 'nightly' };
+      await create(server, CRON_JOB, cronJob(`${namespace}/nightly`, { metadata: HANDOVER, spec }));
       onTestFinished(async () => void (await mustRequest(server, 'DELETE', pathOf(where))));
-      const status = { lastScheduleTime: at('03:00'), lastSuccessfulTime: at('03:01') };
-      const path = `${pathOf(where, 'status')}?fieldManager=minutehand`;
-      await mustRequest(server, 'PATCH', path, { apiVersion: 'batch/v1', kind: 'CronJob', status }, APPLY);
-      await install(values, {});
-      const flags = ['cronjob/nightly', '-A', `--now=${at('04:00')}`, '--kubeconfig', server.kubeconfig];
-      for (const [lastTick, problem] of [
-        [at('03:55'), undefined],
-        [at('03:54'), `no tick has succeeded since ${at('03:54')}`],
-        [null, 'no tick has succeeded yet'],
-      ] as const) {
-        await tickSucceededAt(lastTick);
-        const { code, stdout } = await runInProcess([
-          'status',
-          ...flags,
-          '-o',
-          'json',
-          '--fail-on',
-          'unknown',
-        ]);
-        expect([code, JSON.parse(stdout).schedules]).toMatchObject(
-          isOurs && problem
-            ? [3, [{ reason: 'NoScheduler', message: expect.stringContaining(problem) }]]
-            : [0, [{ health: 'healthy' }]],
-        );
-      }
-      expect((await runInProcess(['explain', ...flags])).stdout).not.toContain('Nothing is scheduling it');
-
-      const pod = { type: POD, namespace: 'ops', name: 'minutehand-1-abcde' };
-      const labels = { 'app.kubernetes.io/name': 'minutehand', [JOB_NAME_LABEL]: 'minutehand-1' };
-      await create(server, POD, {
-        apiVersion: 'v1',
-        kind: 'Pod',
-        metadata: { namespace: 'ops', name: pod.name, labels },
-        spec: {
-          serviceAccountName: ACCOUNT,
-          restartPolicy: 'Never',
-          containers: [{ name: 'tick', image: 'a' }],
-        },
-      });
-      onTestFinished(async () => void (await mustRequest(server, 'DELETE', pathOf(pod))));
-      for (const [exitCode, clock, isRunning] of [
-        [1, '03:59', false],
-        [3, '03:50', false],
-        [3, '03:59', true],
-      ] as const) {
-        const state = { terminated: { exitCode, finishedAt: at(clock) } };
-        const container = { name: 'tick', image: 'a', imageID: '', ready: false, restartCount: 0, state };
-        await patchStatus(server, pod, { containerStatuses: [container] });
-        const { stdout } = await runInProcess(['status', ...flags, '-o', 'json']);
-        expect(JSON.parse(stdout).schedules).toMatchObject([
-          { reason: isOurs && !isRunning ? 'NoScheduler' : 'Succeeded' },
-        ]);
-      }
-    },
-  );
+      await patchStatus(server, where, { lastScheduleTime: at('03:00'), lastSuccessfulTime: at('03:01') });
+    }
+    const warning = 'handover does not list cronJob';
+    expect(await install('handover: [cronJob]\nworkloadNamespaces: [default]', {})).not.toContain(warning);
+    await tickSucceededAt(at('03:59'));
+    const healthIn = async (namespace: string) => {
+      const flags = ['-n', namespace, '-o', 'json', '--now', at('04:00'), '--kubeconfig', server.kubeconfig];
+      return JSON.parse((await runInProcess(['status', 'cronjob/nightly', ...flags])).stdout).schedules;
+    };
+    expect(await healthIn('default')).toMatchObject([{ health: 'healthy' }]);
+    expect(await healthIn('listed')).toMatchObject([
+      { health: 'invalid', message: expect.stringContaining("add listed to the chart's value") },
+    ]);
+    await tickSucceededAt(null);
+    expect(await healthIn('default')).toMatchObject([{ reason: 'NoScheduler' }]);
+    expect(await install('handover: []', {})).toContain(warning);
+  });
 
   test('explain reports that ticks are late or suspended', async () => {
     await install('handover: [cronJob]', { orchard: true });

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
-import { HELM, helmChart, modeValues } from '#test/support/helm.ts';
+import { HELM, helmChart, modeValues, NO_VALIDATION } from '#test/support/helm.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { MODE_SETTINGS } from '#tools/gen/chart/rbac.ts';
@@ -11,6 +11,7 @@ import { untilPoliciesAreInForce } from './support/policies-in-force.ts';
 import { isOlderThan, needsKubernetes, SINCE } from './support/server-version.ts';
 import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
+import { mustRequest } from './world/api.ts';
 import { withoutTimeWarning } from './world/command-line.ts';
 
 const USER = 'system:serviceaccount:ops:ticker';
@@ -19,9 +20,16 @@ const names = async (types: string) => (await kubectl(`get ${types} -A -o name`)
 const release = async () => ['--kubeconfig', (await sharedServer()).kubeconfig, '--namespace=ops', 'trial'];
 let days = 0;
 
-async function install(values: string): Promise<string> {
+async function install(values: string, flags = [NO_VALIDATION]): Promise<string> {
   const output = await helmChart(
-    ['upgrade', '--install', '--create-namespace', '--set=serviceAccount.name=ticker', ...(await release())],
+    [
+      'upgrade',
+      '--install',
+      '--create-namespace',
+      '--set=serviceAccount.name=ticker',
+      ...flags,
+      ...(await release()),
+    ],
     values,
   );
   await untilPoliciesAreInForce(await sharedServer());
@@ -31,15 +39,14 @@ async function install(values: string): Promise<string> {
 /** Runs the installed CronJob's command with its token and configuration, one day later each time. */
 async function tick(exitCode = 0, readsAll = true): Promise<string> {
   const server = await sharedServer();
-  const [cronJob, configMap] = JSON.parse(
-    await kubectl('get -n ops cronjob,configmap minutehand -o json'),
-  ).items;
+  const cronJob = await mustRequest(server, 'GET', '/apis/batch/v1/namespaces/ops/cronjobs/minutehand');
+  const configMap = await mustRequest(server, 'GET', '/api/v1/namespaces/ops/configmaps/minutehand');
   const { completions = 1, template } = cronJob.spec.jobTemplate.spec;
   const [{ args, env = [] }] = template.spec.containers;
   const config = configMap.data['config.yaml'].replace('/notifications/', `${server.folder}/`);
   await writeFile(join(server.folder, 'config.yaml'), config);
   for (const { secret } of template.spec.volumes.filter(({ secret }: { secret?: object }) => secret)) {
-    const { data } = JSON.parse(await kubectl(`get -n ops secret ${secret.secretName} -o json`));
+    const { data } = await mustRequest(server, 'GET', `/api/v1/namespaces/ops/secrets/${secret.secretName}`);
     await writeFile(join(server.folder, 'url'), atob(data.url));
   }
   let log = '';
@@ -74,7 +81,7 @@ const CREATES: Readonly<Record<string, string>> = {
 
 function define(): void {
   test('installs on an empty cluster, and a tick succeeds', async () => {
-    await install('');
+    await install('', []);
     expect(await names('crd')).toEqual([
       expect.stringContaining('/backupclasses.'),
       expect.stringContaining('/jobbackupstrategies.'),
