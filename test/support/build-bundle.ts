@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, renameSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
 const ROOT = resolve(import.meta.dirname, '..', '..');
@@ -22,13 +22,18 @@ export function sharedBundle(): string {
   const directory = join(process.env['MINUTEHAND_TEST_RUN'], 'bundle');
   const bundle = join(directory, 'minutehand.mjs');
   if (existsSync(bundle)) return bundle;
-  const own = mkdtempSync(`${directory}-`);
-  buildBundle(own);
-  try {
-    renameSync(own, directory);
-  } catch (error) {
-    // Another worker may have finished first.
-    if (!existsSync(bundle)) throw error;
+  const own = `${directory}-unfinished`;
+  // Only the first worker builds. If its build fails, the next one tries, and reports the same error.
+  while (mkdirSync(own, { recursive: true }) === undefined) {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200);
+    if (existsSync(bundle)) return bundle;
   }
-  return bundle;
+  try {
+    if (existsSync(bundle)) return bundle;
+    buildBundle(own);
+    renameSync(own, directory);
+    return bundle;
+  } finally {
+    rmSync(own, { recursive: true, force: true });
+  }
 }
