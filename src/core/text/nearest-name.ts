@@ -5,7 +5,8 @@ function endsInSwap(from: string, i: number, to: string, j: number): boolean {
 /** The Damerau-Levenshtein distance. A distance above `limit` may be returned as infinity, which is found sooner. */
 function editDistance(from: string, to: string, limit: number): number {
   let before: readonly number[] = [];
-  let row: readonly number[] = Array.from({ length: to.length + 1 }, (_, index) => index);
+  let row: number[] = [];
+  for (let j = 0; j <= to.length; j++) row.push(j);
   for (let i = 1; i <= from.length; i++) {
     const next = [i];
     for (let j = 1; j <= to.length; j++) {
@@ -35,7 +36,7 @@ export function nearestName(name: string, known: Iterable<string>, lettersPerSli
   let least = Math.max(1, Math.floor(wanted.length / lettersPerSlip)) + 1;
   for (const candidate of known) {
     if (Math.abs(candidate.length - wanted.length) >= least) continue;
-    const distance = editDistance(wanted, candidate.toLowerCase(), least);
+    const distance = editDistance(wanted, candidate.toLowerCase(), least - 1);
     if (distance < least) {
       best = candidate;
       least = distance;
