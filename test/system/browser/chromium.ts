@@ -1,5 +1,11 @@
 import process from 'node:process';
-import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
+import {
+  type Browser,
+  type BrowserContext,
+  type BrowserContextOptions,
+  chromium,
+  type Page,
+} from 'playwright-core';
 import { afterAll, beforeAll, describe, onTestFinished, test } from 'vitest';
 import { findProgram } from '#test/support/find-program.ts';
 
@@ -7,9 +13,12 @@ const NAMES = ['chromium', 'chromium-browser', 'google-chrome'];
 /** Playwright's own limit of 30 s is too short for a large page beside other tests. */
 const ACTION_TIMEOUT = 300_000;
 
+/** Without a graphics card, Chromium would emulate one. */
+const WITHOUT_GPU = ['--disable-gpu', '--disable-software-rasterizer'];
+
 /** Chromium does not run in its own sandbox as root. */
 function launch(executablePath: string): Promise<Browser> {
-  const args = process.getuid?.() === 0 ? ['--no-sandbox'] : [];
+  const args = [...WITHOUT_GPU, ...(process.getuid?.() === 0 ? ['--no-sandbox'] : [])];
   return chromium.launch({ executablePath, args });
 }
 
@@ -47,15 +56,26 @@ interface Opened {
   readonly complaints: readonly string[];
 }
 
-export async function open(
-  browser: Browser,
-  url: string,
-  options: BrowserContextOptions = {},
-): Promise<Opened> {
-  const context = await browser.newContext({ viewport: { width: 1400, height: 900 }, ...options });
-  onTestFinished(() => context.close());
-  context.setDefaultTimeout(ACTION_TIMEOUT);
-  const page = await context.newPage();
+const VIEWPORT = { width: 1400, height: 900 };
+const sharedContexts = new WeakMap<Browser, Promise<BrowserContext>>();
+
+/** A context has a window of its own, which costs more than most tests. A first tab keeps that window open. */
+async function newSharedContext(browser: Browser): Promise<BrowserContext> {
+  const context = await browser.newContext({ viewport: VIEWPORT });
+  await context.newPage();
+  return context;
+}
+
+/** The pages store nothing in the browser, so those with the default options can be tabs of one context. */
+async function newPage(browser: Browser, options: BrowserContextOptions | undefined): Promise<Page> {
+  if (options) return browser.newPage({ viewport: VIEWPORT, ...options });
+  return (await sharedContexts.getOrInsertComputed(browser, newSharedContext)).newPage();
+}
+
+export async function open(browser: Browser, url: string, options?: BrowserContextOptions): Promise<Opened> {
+  const page = await newPage(browser, options);
+  onTestFinished(() => page.close());
+  page.setDefaultTimeout(ACTION_TIMEOUT);
   const requests: string[] = [];
   const complaints: string[] = [];
   page.on('request', (request) => requests.push(request.url()));
