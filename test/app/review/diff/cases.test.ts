@@ -21,24 +21,24 @@ describe('diff fixtures', () => {
     expect(code, change.about).toBe(change.code);
   });
 
-  test.each(NAMES)('%s prints JSON that matches the published schema', async (name) => {
-    const change = loadChange(name);
-    const { code, stdout } = await runChange({ ...change, args: [...(change.args ?? []), '-o', 'json'] });
-    const read = published.safeParse(JSON.parse(stdout));
-    expect(read.success ? [] : read.error.issues).toEqual([]);
-    expect(code).toBe(change.code);
-  });
+  test.each(NAMES)(
+    '%s prints JSON of the published schema, with mirrored counts if base and head are swapped',
+    async (name) => {
+      const { base, head, ...change } = loadChange(name);
+      const json = { ...change, args: [...(change.args ?? []), '-o', 'json'] };
+      const { code, stdout } = await runChange({ ...json, base, head });
+      const there = JSON.parse(stdout);
+      const read = published.safeParse(there);
+      expect(read.success ? [] : read.error.issues).toEqual([]);
+      expect(code).toBe(change.code);
 
-  test.each(NAMES)('%s has mirrored firing counts when base and head are swapped', async (name) => {
-    const { base, head, ...change } = loadChange(name);
-    const json = { ...change, args: [...(change.args ?? []), '-o', 'json'] };
-    const there = JSON.parse((await runChange({ ...json, base, head })).stdout);
-    const back = JSON.parse((await runChange({ ...json, base: head, head: base })).stdout);
-    expect(back.totals.firingsBefore).toBe(there.totals.firingsAfter);
-    expect(back.totals.firingsAfter).toBe(there.totals.firingsBefore);
-    expect(back.totals.added).toBe(there.totals.removed);
-    for (const { firings } of there.schedules) {
-      expect(firings.before - firings.removed.length + firings.added.length).toBe(firings.after);
-    }
-  });
+      const back = JSON.parse((await runChange({ ...json, base: head, head: base })).stdout);
+      expect(back.totals.firingsBefore).toBe(there.totals.firingsAfter);
+      expect(back.totals.firingsAfter).toBe(there.totals.firingsBefore);
+      expect(back.totals.added).toBe(there.totals.removed);
+      for (const { firings } of there.schedules) {
+        expect(firings.before - firings.removed.length + firings.added.length).toBe(firings.after);
+      }
+    },
+  );
 });

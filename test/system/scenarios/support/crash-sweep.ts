@@ -1,5 +1,5 @@
 import { applyChangeSet } from '#app/tick/apply/apply.ts';
-import { canonicalJson } from '#core/object/canonical.ts';
+import { sameValue } from '#core/object/canonical.ts';
 import { keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { EVENT } from '#core/object/resource.ts';
@@ -15,12 +15,9 @@ export interface Retry {
 const OTHER_EVERY_TIME = new Set(['uid', 'resourceVersion', 'creationTimestamp']);
 
 /** The state that must be the same after any crash. Events are excluded because a crash can lose them. */
-function picture(objects: readonly KubeObject[]): string {
+function picture(objects: readonly KubeObject[]): unknown {
   const kept = objects.filter((object) => object.kind !== EVENT.kind);
-  const plain: unknown = JSON.parse(JSON.stringify(kept), (key, value) =>
-    OTHER_EVERY_TIME.has(key) ? undefined : value,
-  );
-  return canonicalJson(plain, 1);
+  return JSON.parse(JSON.stringify(kept, (key, value) => (OTHER_EVERY_TIME.has(key) ? undefined : value)));
 }
 
 async function tick(store: MemoryStore, decide: Retry['decide']): Promise<void> {
@@ -42,7 +39,7 @@ export async function crashSweep({ open, decide }: Retry): Promise<string[]> {
     store.crashAfterWrite(index + 1);
     await tick(store, decide);
     await tick(store, decide);
-    if (picture(store.objects()) !== wanted)
+    if (!sameValue(picture(store.objects()), wanted))
       broken.push(`a crash after ${write.verb} ${keyText(write.key)} does not heal`);
   }
   return broken;

@@ -79,21 +79,16 @@ interface CivilDay {
   readonly reached: readonly number[];
 }
 
-const rules = new Map<string, IANAZone>();
-const offsets = new Map<string, number>();
 const civilDays = new Map<string, CivilDay>();
 
-/** The UTC offset in minutes, cached per quarter of an hour because no zone changes within one. */
-function offsetAt(zone: string, minute: number): number {
-  const quarter = Math.floor(minute / 15);
-  const id = `${zone} ${quarter}`;
-  const known = offsets.get(id);
-  if (known !== undefined) return known;
-  const rule = rules.get(zone) ?? IANAZone.create(zone);
-  rules.set(zone, rule);
-  const offset = rule.offset(quarter * 15 * 60_000);
-  offsets.set(id, offset);
-  return offset;
+/** The UTC offset of each minute in a few days. No zone changes its offset and changes it back within them. */
+function offsetsBetween(zone: string, from: number, to: number): (minute: number) => number {
+  const rules = IANAZone.create(zone);
+  const offsetAt = (minute: number): number => rules.offset(minute * 60_000);
+  const [before, after] = [offsetAt(from), offsetAt(to)];
+  let change = from;
+  if (before !== after) while (offsetAt(change) === before) change += 15;
+  return (minute) => (minute < change ? before : after);
 }
 
 /** Longer than any clock change. */
@@ -104,13 +99,14 @@ function civilDay(zone: string, day: number): CivilDay {
   const known = civilDays.get(id);
   if (known !== undefined) return known;
   const first = day * MINUTES;
+  const offsetAt = offsetsBetween(zone, first - BEFORE, first + MINUTES);
   let latest = Number.NEGATIVE_INFINITY;
   for (let minute = first - BEFORE; minute < first; minute++)
-    latest = Math.max(latest, minute + offsetAt(zone, minute));
+    latest = Math.max(latest, minute + offsetAt(minute));
   const local: number[] = [];
   const reached: number[] = [];
   for (let minute = first; minute < first + MINUTES; minute++) {
-    const civil = minute + offsetAt(zone, minute);
+    const civil = minute + offsetAt(minute);
     local.push(civil);
     reached.push(latest);
     latest = Math.max(latest, civil);
