@@ -1,9 +1,12 @@
 import { applyChangeSet } from '#app/tick/apply/apply.ts';
 import { hasChanges } from '#core/change/change-set.ts';
+import type { Observed } from '#core/model/observed.ts';
+import type { Store } from '#store/port.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { openOn } from '#test/store/cluster/support.ts';
 import { type FaultProxy, type FaultRule, faultProxy } from '#test/support/fault-proxy.ts';
 import { decide } from '#test/system/scenarios/support/run-scenario.ts';
+import type { TickPlan } from '#test/system/scenarios/support/scenario.ts';
 import {
   applyConcurrentEdits,
   readAll,
@@ -40,6 +43,14 @@ export function loadScenarioTick({ server }: ProxiedServer, { tick, objects }: S
   server.reset(objects);
 }
 
+/** Most lists of a scene are empty, and asking the server for them would take most of a cell's time. */
+async function readUsedTypes(store: Store, server: FakeApiServer, tick: TickPlan): Promise<Observed> {
+  const kinds = new Set(server.objects().map(({ kind }) => kind));
+  const list: Store['list'] = async (type) =>
+    kinds.has(type.kind) || tick.unreadable[type.plural] ? store.list(type) : { state: 'read', objects: [] };
+  return (await readAll({ ...store, list })).observed;
+}
+
 export interface FaultOptions {
   readonly rules: readonly FaultRule[];
   /** The request timeout, in real milliseconds. */
@@ -63,7 +74,7 @@ export async function runTickWithFaults(
       passed += ms;
     },
   });
-  const reconciliation = decide((await readAll(store)).observed, tick);
+  const reconciliation = decide(await readUsedTypes(store, server, tick), tick);
   applyConcurrentEdits(server, tick.meanwhile);
   await applyChangeSet(withRejectedWrites(store, tick.refuse), reconciliation);
   await store.close();
@@ -77,7 +88,7 @@ export async function tickUntilStable({ server }: ProxiedServer, { tick }: Scena
   const store = openOn(server.url);
   try {
     for (let ticks = 0; ticks < MOST_TICKS; ticks += 1) {
-      const reconciliation = decide((await readAll(store)).observed, tick);
+      const reconciliation = decide(await readUsedTypes(store, server, tick), tick);
       if (!hasChanges(reconciliation.changeSet)) return ticks;
       await applyChangeSet(store, reconciliation);
     }
