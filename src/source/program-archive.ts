@@ -23,7 +23,7 @@ const BUILT_ARCHIVE = 'program.zst';
  * The archive is split into parts, one for each ConfigMap. A part is sent in one request, in base64, which is a third
  * larger. An nginx proxy in front of the API server rejects more than 1 MiB by default.
  */
-const PART_BYTES = 620_000;
+const PART_BYTES = 621_000;
 /**
  * Higher levels take seconds, and save only 5%. The format is zstd because every tick unpacks the archive, which takes
  * twice as long with Brotli.
