@@ -7,7 +7,12 @@ import { asObject, memberAt } from '#core/object/value-at.ts';
 import { HOUR } from '#core/time/units.ts';
 import { type ParsedSpec, parseSpec } from '#kubernetes/api/zod-findings.ts';
 import { PodSettings } from './job/pod-settings.ts';
-import { hiddenScripts, missingScripts, withProgramScripts } from './job/program-scripts.ts';
+import {
+  hiddenScripts,
+  missingScripts,
+  unprovidedScripts,
+  withProgramScripts,
+} from './job/program-scripts.ts';
 import { templateRuleFindings } from './templates/template-rules.ts';
 
 const MAX_INT32 = 2_147_483_647;
@@ -88,9 +93,11 @@ export function readStrategy(found: Referent, name: string): Strategy {
 export function strategyFindings(object: KubeObject): readonly Finding[] {
   const { spec, findings } = parseStrategy(object);
   if (spec === undefined) return findings;
+  const missing = missingScripts(spec.scripts);
+  const { scripts, ...templates } = spec;
   return [
-    ...missingScripts(spec.scripts),
-    ...hiddenScripts(spec.scripts),
+    ...(missing.length > 0 ? missing : unprovidedScripts(JSON.stringify(templates), scripts)),
+    ...hiddenScripts(scripts),
     ...templateRuleFindings(asObject(object.spec)),
     ...shortTtlWarnings(spec.ttlSecondsAfterFinished, ['spec', 'ttlSecondsAfterFinished']),
   ];

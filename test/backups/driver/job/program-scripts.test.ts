@@ -9,6 +9,7 @@ import {
   strategy,
 } from '#test/backups/driver/support/given.ts';
 import { allScripts } from '#tools/gen/scripts.ts';
+import { shippedStrategies } from '#tools/gen/strategies.ts';
 
 const FAIL = allScripts()['shared/fail.sh'];
 const [MAJOR, MINOR, PATCH] = VERSION.split('.').map(Number);
@@ -84,6 +85,38 @@ test('validation warns of an own script in a named directory', () => {
   expect(strategyFindings(running('a.sh', { ...scripts, 'shared/fail.sh': ':' }))).toMatchObject([
     { severity: 'warning', path: ['spec', 'scripts', 'shared/fail.sh'] },
   ]);
+});
+
+describe('a script that the strategy does not provide', () => {
+  const shared = { 'shared/*': VERSION };
+
+  test.each([
+    ['its directory is not named', 'a.sh', { 'a.sh': '. /scripts/shared/fail.sh' }, 'add shared/*'],
+    [
+      'its name is misspelled',
+      'a.sh',
+      { ...shared, 'a.sh': '. "/scripts/shared/fial.sh"' },
+      'correct its name',
+    ],
+    ['a named directory lacks it', 'shared/mine.sh', shared, 'correct its name'],
+    ['a named directory needs it', 'storage/upload.sh', { 'storage/*': VERSION }, 'add shared/*'],
+  ])('is reported if %s', (_, path, scripts, fix) => {
+    const expected = { severity: 'warning', fix: expect.stringContaining(fix) };
+    expect(strategyFindings(running(path, scripts))).toMatchObject([expected]);
+  });
+
+  test.each([
+    ["the image's own", 'shared/fail.sh', {}],
+    ['in another directory', 'a.sh', { 'a.sh': '/opt/scripts/b.sh; $HOME/scripts/b.sh; ./scripts/b.sh' }],
+    ['chosen by a variable', 'a.sh', { 'a.sh': '. /scripts/$ENGINE/b.sh; . /scripts/b-$ENGINE.sh' }],
+    ['in a script that no pod gets', 'a.sh', { 'a.sh': ':', 'unused.sh': '. /scripts/b.sh' }],
+  ])('is not reported if it is %s', (_, path, scripts) => {
+    expect(strategyFindings(running(path, scripts))).toEqual([]);
+  });
+
+  test('is in no shipped strategy', () => {
+    expect(shippedStrategies().flatMap(strategyFindings)).toEqual([]);
+  });
 });
 
 test.each([
