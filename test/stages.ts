@@ -68,9 +68,11 @@ export const SLOW = NOT_FAST.difference(ONLY_LONG);
  * Files of `.ci/run` in which a long run skips the tests that it has under the same name. No such test may prepare
  * another one, or do more in a long run.
  */
-export const INDEPENDENT_CASES = files('system/strategies/contract/*', 'cluster/install/*').intersection(
-  SLOW,
-);
+export const INDEPENDENT_CASES = files(
+  'system/strategies/contract/*',
+  'cluster/install/*',
+  'compatibility/{back-ends,files,identities,mysql,restores,tallies}.slow',
+).intersection(SLOW);
 
 /** The tests of one engine's scripts. The shared scripts and the classes of several engines are in `storage`. */
 const SCRIPT_PARTS = {
