@@ -4,6 +4,7 @@ import { parseAllDocuments } from 'yaml';
 import { helmChart } from '#test/support/helm.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { allScripts } from '#tools/gen/scripts.ts';
 import { describeWith } from '#test/system/strategies/pods.ts';
 
 const FLUX = `apiVersion: kustomize.toolkit.fluxcd.io/v1
@@ -42,8 +43,14 @@ describeWith(['helm', 'kustomize'], 'the shipped strategies and classes', () => 
       });
   });
 
-  test('without their annotation, the build fails and the error names it', async () => {
-    const { code, stdout } = await underFlux(examples.replaceAll('substitute: disabled', 'other: x'));
+  test("a copy with its own scripts needs their annotation, and the build's error names it", async () => {
+    const own = Object.entries(allScripts()).filter(([path]) => /^(postgres|shared|storage)\//.test(path));
+    const copy = examples.replace(
+      /scripts: \{.*/,
+      () => `scripts: ${JSON.stringify(Object.fromEntries(own))}`,
+    );
+    expect(await underFlux(copy)).toMatchObject({ code: 0, stdout: expect.not.stringMatching(/warning/) });
+    const { code, stdout } = await underFlux(copy.replaceAll('substitute: disabled', 'other: x'));
     expect([code, stdout]).toEqual([
       3,
       expect.stringContaining('kustomize.toolkit.fluxcd.io/substitute: disabled'),
