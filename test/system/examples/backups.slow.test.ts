@@ -4,8 +4,8 @@ import { parseAllDocuments } from 'yaml';
 import { helmChart } from '#test/support/helm.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { allScripts } from '#tools/gen/scripts.ts';
 import { describeWith } from '#test/system/strategies/pods.ts';
+import { allScripts } from '#tools/gen/scripts.ts';
 
 const FLUX = `apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
