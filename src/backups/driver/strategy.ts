@@ -7,12 +7,8 @@ import { asObject, memberAt } from '#core/object/value-at.ts';
 import { HOUR } from '#core/time/units.ts';
 import { type ParsedSpec, parseSpec } from '#kubernetes/api/zod-findings.ts';
 import { PodSettings } from './job/pod-settings.ts';
-import {
-  hiddenScripts,
-  missingScripts,
-  unprovidedScripts,
-  withProgramScripts,
-} from './job/program-scripts.ts';
+import { missingScripts, withProgramScripts } from './job/program-scripts.ts';
+import { hiddenScripts, unprovidedScripts } from './job/script-warnings.ts';
 import { templateRuleFindings } from './templates/template-rules.ts';
 
 const MAX_INT32 = 2_147_483_647;

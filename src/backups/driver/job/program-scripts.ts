@@ -4,7 +4,7 @@
  */
 
 import type { Finding } from '#core/kind/kind.ts';
-import { type Scripts, scriptsNamedIn } from './pod-settings.ts';
+import type { Scripts } from './pod-settings.ts';
 import PROGRAM from './program-scripts.json' with { type: 'json' };
 
 const DIRECTORY_KEY = /^([^/]+)\/\*$/;
@@ -16,9 +16,9 @@ interface NamedDirectory {
   readonly version: string;
 }
 
-const directoryOf = (path: string): string => path.slice(0, Math.max(0, path.indexOf('/')));
+export const directoryOf = (path: string): string => path.slice(0, Math.max(0, path.indexOf('/')));
 
-function namedDirectories(scripts: Scripts): readonly NamedDirectory[] {
+export function namedDirectories(scripts: Scripts): readonly NamedDirectory[] {
   return Object.entries(scripts).flatMap(([key, version]) => {
     const directory = DIRECTORY_KEY.exec(key)?.[1];
     return directory === undefined ? [] : { key, directory, version };
@@ -54,17 +54,6 @@ export function missingScripts(scripts: Scripts = {}): readonly Finding[] {
   });
 }
 
-/** A warning for each named directory in which the strategy also has its own scripts. */
-export function hiddenScripts(scripts: Scripts = {}): readonly Finding[] {
-  return namedDirectories(scripts).flatMap(({ key, directory }) => {
-    const own = Object.keys(scripts).find((path) => path !== key && directoryOf(path) === directory);
-    if (own === undefined) return [];
-    const what = `the script ${own} is not used, because ${key} takes that directory from Minutehand`;
-    const fix = `move your scripts to another directory, or remove ${key} and add all scripts that the pods need`;
-    return { code: 'InvalidField', severity: 'warning', path: ['spec', 'scripts', own], what, fix };
-  });
-}
-
 /**
  * Replaces each named directory with the program's scripts. The strategy's own scripts in it are left out: after a move
  * from Helm to Flux, Helm still owns those of an earlier release, so an upgrade does not remove them.
@@ -76,35 +65,4 @@ export function withProgramScripts(scripts: Scripts, program?: Scripts): Scripts
     ...Object.entries(scripts).filter(([path]) => !named.has(directoryOf(path))),
     ...Object.entries(program ?? PROGRAM.scripts).filter(([path]) => named.has(directoryOf(path))),
   ]);
-}
-
-/** A file's whole path below /scripts, without variables. */
-const MENTIONED_FILE = /(?<![\w./}-])\/scripts\/((?:[\w-]+\/)?[\w-]+\.\w+)(?![\w./-])/g;
-
-const filesIn = (text: string): string[] => [...text.matchAll(MENTIONED_FILE)].map(([, path = '']) => path);
-
-/**
- * A warning for each file that a pod would look for in vain. A template can also mean the image's own /scripts, so only
- * its files in a named directory count.
- */
-export function unprovidedScripts(templates: string, scripts: Scripts = {}): readonly Finding[] {
-  const provided = withProgramScripts(scripts);
-  const named = namedDirectories(scripts).map(({ directory }) => directory);
-  const used = Object.values(scriptsNamedIn(templates, provided)).join('\n');
-  const wanted = new Set([
-    ...filesIn(templates).filter((path) => named.includes(directoryOf(path))),
-    ...filesIn(used),
-    // The program's scripts name each other by relative paths.
-    ...(named.length > 0 ? Object.keys(PROGRAM.scripts).filter((path) => used.includes(`/../${path}`)) : []),
-  ]);
-  const missing = [...wanted].filter((path) => !Object.hasOwn(provided, path));
-  return [...Map.groupBy(missing, directoryOf)].map(([directory, [path = '']]) => ({
-    code: 'InvalidField',
-    severity: 'warning',
-    path: ['spec', 'scripts'],
-    what: `a pod needs the script ${path}, which spec.scripts does not provide`,
-    fix: Object.hasOwn(PROGRAM.scripts, path)
-      ? `add ${directory}/*: ${PROGRAM.version}`
-      : 'correct its name, or add it in a directory of your own',
-  }));
 }
