@@ -79,7 +79,9 @@ describeWith(['sqlite3', 'zstd', 'python3'], 'the scripts of the class files', a
 
   test('the rows in the log of a crashed application are in the Backup, and are counted', async () => {
     const { dump, contents } = await backedUp(`${DATABASE}; ${CRASH}; rm app.db-shm`);
-    expect(contents).toMatch(/^files 1 1 \d+\nliveBytes \d+\ntallies SQLite=1000x1$/m);
+    expect(contents).toMatch(
+      /^files {"count":1,"sqlite":1,"inUse":1,"days":\[\],\S+\nliveBytes \d+\ntallies SQLite=1000x1$/m,
+    );
     expect(await (await restoredElsewhere(dump)).sh("sqlite3 app.db 'SELECT count(*) FROM pages'")).toBe(
       '4000',
     );

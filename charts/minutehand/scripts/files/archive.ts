@@ -2,6 +2,7 @@
 import { type BigIntStats, fstatSync, readlinkSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { bytesAt, chunksOf, type OpenFile, openFile, sumOf } from '../files/bytes.ts';
+import { Census } from '../files/census.ts';
 import { type Path, shown } from '../files/paths.ts';
 import { COPY, type Copied, copyDatabase, hasSqliteHeader, LOG_SUFFIX, removeCopy } from '../files/sqlite.ts';
 import { isBusy, type Survey, stampOf } from '../files/survey.ts';
@@ -34,10 +35,8 @@ export class Archive {
   readonly damaged = new Set<Path>();
   readonly rewritten: Path[] = [];
   readonly devices: Path[] = [];
-  files = 0;
+  readonly census = new Census();
   bytes = 0;
-  /** The earliest time at which a file was last written, in seconds. */
-  oldest = Infinity;
   /** The first name of each file that has several. */
   readonly #names = new Map<bigint, Path>();
   readonly #survey: Survey;
@@ -65,9 +64,8 @@ export class Archive {
   #header({ path, stat }: Found, type: string, more: Partial<Header> = {}): Buffer {
     const [mode, uid, gid] = [Number(stat.mode) & 0o7777, Number(stat.uid), Number(stat.gid)];
     if (type === TYPES.file || type === TYPES.hardLink) {
-      this.files++;
+      this.census.add(stat, this.databases.get(path));
       this.bytes += more.size ?? 0;
-      this.oldest = Math.min(this.oldest, Math.floor(Number(stat.mtimeMs) / 1000));
     }
     if (type === TYPES.file && stat.nlink > 1n) this.#names.set(stat.ino, path);
     return headerBytes({ path, type, mode, uid, gid, size: 0, mtime: secondsText(stat.mtimeNs), ...more });
