@@ -21,32 +21,48 @@ export const FLOOR_SECONDS = 8 * DAY;
 /** Texts such as `2027-03-01T03:00:20Z shop=3x5 40x1`, or `2027-03-01T03:00:20Z liveBytes:5200` for an amount. */
 export const StoredFloors = z.array(z.string());
 
-interface LowPoint {
+interface LowRows {
   readonly at: Instant;
-  /** The name of a database, or of an amount. */
   readonly database: string;
-  /** An amount has one item. */
   readonly tally: Tally;
-  readonly isAmount?: boolean;
 }
 
-function parseLowPoint(text: string): LowPoint | undefined {
-  const space = text.indexOf(' ');
-  const at = parseInstant(text.slice(0, space));
-  if (at === undefined) return undefined;
-  const [, name, amount] = /^(\w+):(\d+)$/.exec(text.slice(space + 1)) ?? [];
-  if (name !== undefined) return { at, database: name, tally: [Number(amount)], isAmount: true };
-  const [database, tally] = parseTally(text.slice(space + 1)) ?? [];
-  return database !== undefined && tally ? { at, database, tally } : undefined;
+interface LowAmount {
+  readonly at: Instant;
+  /** A key of `Amounts`. */
+  readonly name: string;
+  readonly amount: number;
 }
 
-function lowPointText({ at, database, tally, isAmount }: LowPoint): string {
-  return `${formatInstant(at)} ${isAmount ? `${database}:${tally[0]}` : tallyText(database, tally)}`;
+interface LowPoints {
+  readonly rows: readonly LowRows[];
+  readonly amounts: readonly LowAmount[];
 }
 
 /** The numbers that have a floor, besides the rows. */
-function amountsOf({ contents }: RestorePoint): Readonly<Record<string, number | undefined>> {
-  return { liveBytes: contents?.liveBytes, files: contents?.files?.count };
+type Amounts = Readonly<Record<'liveBytes' | 'files' | 'databasesInUse', number | undefined>>;
+
+function amountsOf({ contents }: RestorePoint): Amounts {
+  return {
+    liveBytes: contents?.liveBytes,
+    files: contents?.files?.count,
+    databasesInUse: contents?.files?.inUse,
+  };
+}
+
+function parseLowPoints(texts: readonly string[]): LowPoints {
+  const rows: LowRows[] = [];
+  const amounts: LowAmount[] = [];
+  for (const text of texts) {
+    const space = text.indexOf(' ');
+    const at = parseInstant(text.slice(0, space));
+    if (at === undefined) continue;
+    const [, name, amount] = /^(\w+):(\d+)$/.exec(text.slice(space + 1)) ?? [];
+    const [database, tally] = parseTally(text.slice(space + 1)) ?? [];
+    if (name !== undefined) amounts.push({ at, name, amount: Number(amount) });
+    else if (database !== undefined && tally) rows.push({ at, database, tally });
+  }
+  return { rows, amounts };
 }
 
 /** The annotation's texts. Each reader skips those that are not in its form. */
@@ -55,25 +71,28 @@ export function storedFloorTexts({ object }: RestorePoint): readonly string[] {
   return text === undefined ? [] : (StoredFloors.safeParse(parseJson(text)).data ?? []);
 }
 
-const parsed = new WeakMap<ReadyBackup, readonly LowPoint[]>();
+const parsed = new WeakMap<RestorePoint, LowPoints>();
 
-function storedLowPoints(backup: ReadyBackup): readonly LowPoint[] {
-  return parsed.getOrInsertComputed(backup, () =>
-    storedFloorTexts(backup).flatMap((one) => parseLowPoint(one) ?? []),
-  );
+function storedLowPoints(backup: RestorePoint): LowPoints {
+  return parsed.getOrInsertComputed(backup, () => parseLowPoints(storedFloorTexts(backup)));
 }
 
-function ownLowPoints(backup: ReadyBackup): readonly LowPoint[] {
+const NO_POINTS: LowPoints = { rows: [], amounts: [] };
+
+/** The stored low points of the eight days up to the Backup, and its own figures. */
+function lowPointsUpTo(backup: RestorePoint): LowPoints {
   const at = backup.takenAt;
-  const amounts = Object.entries(amountsOf(backup)).flatMap(([database, amount]) =>
-    amount === undefined ? [] : { at, database, tally: [amount], isAmount: true },
+  if (at === undefined) return NO_POINTS;
+  const { rows, amounts } = storedLowPoints(backup);
+  const isRecent = (point: { readonly at: Instant }): boolean => at - point.at <= FLOOR_SECONDS;
+  const ownRows = Array.from(talliesOf(backup), ([database, tally]) => ({ at, database, tally }));
+  const ownAmounts = Object.entries(amountsOf(backup)).flatMap(([name, amount]) =>
+    amount === undefined ? [] : { at, name, amount },
   );
-  return [...Array.from(talliesOf(backup), ([database, tally]) => ({ at, database, tally })), ...amounts];
-}
-
-function lowPointsUpTo(backup: ReadyBackup): readonly LowPoint[] {
-  const recent = storedLowPoints(backup).filter(({ at }) => backup.takenAt - at <= FLOOR_SECONDS);
-  return [...recent, ...ownLowPoints(backup)];
+  return {
+    rows: [...rows.filter(isRecent), ...ownRows],
+    amounts: [...amounts.filter(isRecent), ...ownAmounts],
+  };
 }
 
 /** The minimum at each position. */
@@ -86,9 +105,9 @@ function lowerOf(a: Tally, b: Tally): Tally {
  * The low points up to the earlier Backup. The later one has stored none if it was taken before the earlier one was
  * imported.
  */
-function lowPointsBefore(earlier: RestorePoint, later: RestorePoint | undefined): readonly LowPoint[] {
-  const stored = later?.takenAt === undefined ? [] : storedLowPoints(later as ReadyBackup);
-  return stored.length > 0 || earlier.takenAt === undefined ? stored : lowPointsUpTo(earlier as ReadyBackup);
+function lowPointsBefore(earlier: RestorePoint, later: RestorePoint | undefined): LowPoints {
+  const stored = later ? storedLowPoints(later) : NO_POINTS;
+  return stored.rows.length + stored.amounts.length > 0 ? stored : lowPointsUpTo(earlier);
 }
 
 /**
@@ -97,36 +116,59 @@ function lowPointsBefore(earlier: RestorePoint, later: RestorePoint | undefined)
  */
 export function floorsOf(earlier: RestorePoint, later?: RestorePoint): ReadonlyMap<string, Tally> {
   const floors = new Map(talliesOf(earlier));
-  for (const { database, tally, isAmount } of lowPointsBefore(earlier, later)) {
+  for (const { database, tally } of lowPointsBefore(earlier, later).rows) {
     const floor = floors.get(database);
-    if (floor !== undefined && !isAmount) floors.set(database, lowerOf(floor, tally));
+    if (floor !== undefined) floors.set(database, lowerOf(floor, tally));
   }
   return floors;
 }
 
 /** The floor of one of `amountsOf`, as in `floorsOf`. Undefined if the earlier Backup has not recorded that amount. */
-export function amountFloor(name: string, earlier: RestorePoint, later?: RestorePoint): number | undefined {
+export function amountFloor(
+  name: keyof Amounts,
+  earlier: RestorePoint,
+  later?: RestorePoint,
+): number | undefined {
   const own = amountsOf(earlier)[name];
   if (own === undefined) return undefined;
-  const points = lowPointsBefore(earlier, later).filter((one) => one.isAmount && one.database === name);
-  return Math.min(own, ...points.flatMap(({ tally }) => tally));
+  const points = lowPointsBefore(earlier, later).amounts.filter((one) => one.name === name);
+  return Math.min(own, ...points.map(({ amount }) => amount));
 }
 
 /**
  * Leaves out each low point that is no lower than the later ones, and joins those of one day under the earliest time.
  * A database thus has at most nine, however often it is backed up.
- * @param points of one database
+ * @param points of one database, or of one amount
+ * @param lower gives the first point the lower figures of both
  */
-function compacted(points: readonly LowPoint[]): readonly LowPoint[] {
-  const kept: LowPoint[] = [];
+function compactedTexts<Point extends { readonly at: Instant }>(
+  points: readonly Point[],
+  lower: (point: Point, other: Point) => Point,
+  figuresText: (point: Point) => string,
+): readonly string[] {
+  const kept: Point[] = [];
   for (const point of points.toSorted((a, b) => b.at - a.at)) {
     const next = kept[0];
-    const tally = lowerOf(point.tally, next?.tally ?? point.tally);
-    if (next?.tally.every((rows, index) => rows === tally[index])) continue;
+    const low = lower(point, next ?? point);
+    if (next !== undefined && figuresText(low) === figuresText(next)) continue;
     const isSameDay = next !== undefined && Math.floor(next.at / DAY) === Math.floor(point.at / DAY);
-    kept.splice(0, isSameDay ? 1 : 0, { ...point, tally });
+    kept.splice(0, isSameDay ? 1 : 0, low);
   }
-  return kept;
+  return kept.map((point) => `${formatInstant(point.at)} ${figuresText(point)}`);
+}
+
+function rowsTexts(points: readonly LowRows[]): readonly string[] {
+  const lower = (a: LowRows, b: LowRows): LowRows => ({ ...a, tally: lowerOf(a.tally, b.tally) });
+  const groups = Map.groupBy(points, ({ database }) => database).values();
+  return [...groups].flatMap((group) =>
+    compactedTexts(group, lower, (one) => tallyText(one.database, one.tally)),
+  );
+}
+
+function amountsTexts(points: readonly LowAmount[]): readonly string[] {
+  const lower = (a: LowAmount, b: LowAmount): LowAmount => ({ ...a, amount: Math.min(a.amount, b.amount) });
+  const groups = Map.groupBy(points, ({ name }) => name).values();
+  return [...groups].flatMap((group) => compactedTexts(group, lower, (one) => `${one.name}:${one.amount}`));
 }
 
 /**
@@ -141,23 +183,23 @@ export function floorsAfter(
   restores: readonly PastRestore[],
   backups: readonly ReadyBackup[],
 ): readonly string[] {
-  const covers = ({ database }: PastRestore, point: LowPoint): boolean =>
-    database === undefined || database === point.database;
-  const isOutdated = (point: LowPoint, at: number): boolean =>
-    restores.some((one) => covers(one, point) && at < one.startedAt);
-  const restored = restores
-    .filter(({ startedAt }) => startedAt > previous.takenAt)
-    .flatMap((restore) => {
-      const source = backups.find(({ key }) => key.name === restore.backup);
-      const points = source ? lowPointsUpTo(source) : [];
-      return points.filter((point) => covers(restore, point) && !isOutdated(point, restore.startedAt));
-    });
-  const inherited = lowPointsUpTo(previous).filter(
-    (point) =>
-      (point.isAmount || !lacksDatabase(point.database, previous.contents)) && !isOutdated(point, point.at),
+  // An amount belongs to no database, so only the restore of a whole Backup replaces it.
+  const covers = (restore: PastRestore, database?: string): boolean =>
+    restore.database === undefined || restore.database === database;
+  const isLatest = (at: number, database?: string): boolean =>
+    !restores.some((one) => covers(one, database) && at < one.startedAt);
+  const own = lowPointsUpTo(previous);
+  const rows = own.rows.filter(
+    ({ at, database }) => !lacksDatabase(database, previous.contents) && isLatest(at, database),
   );
-  const points = [...inherited, ...restored];
-  return [...Map.groupBy(points, ({ database, isAmount }) => `${isAmount} ${database}`).values()]
-    .flatMap(compacted)
-    .map(lowPointText);
+  const amounts = own.amounts.filter(({ at }) => isLatest(at));
+  for (const restore of restores.filter(({ startedAt }) => startedAt > previous.takenAt)) {
+    const source = backups.find(({ key }) => key.name === restore.backup);
+    const restored = source ? lowPointsUpTo(source) : NO_POINTS;
+    const counts = (database?: string): boolean =>
+      covers(restore, database) && isLatest(restore.startedAt, database);
+    rows.push(...restored.rows.filter(({ database }) => counts(database)));
+    amounts.push(...restored.amounts.filter(() => counts()));
+  }
+  return [...rowsTexts(rows), ...amountsTexts(amounts)];
 }

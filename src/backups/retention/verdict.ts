@@ -87,9 +87,10 @@ function contextOf(
   };
 }
 
-function lossObjection(backup: ReadyBackup, { kind, last, database, halving }: DataLoss): string {
+function lossObjection(backup: ReadyBackup, { kind, last, database, halving, text }: DataLoss): string {
   if (kind === 'rebuild') return 'was taken after a rebuild and before any restore';
   if (kind === 'database') return `lacks the database ${database}`;
+  if (text) return `was taken after ${text}`;
   if (halving) return `was taken after ${halvingText(halving, database)}`;
   return `is less than ${isUnderATenth(backup, last) ? 'a tenth' : 'half'} as large as ${last.key.name}`;
 }

@@ -35,7 +35,7 @@ test.each([
   ['few files that are accepted', [], fewFiles().accept()],
   [
     'a new volume without files',
-    ['files'],
+    ['files', 'files'],
     new Series()
       .nights(1, files({ count: 2, oldest: 1 }, { identity: '1' }))
       .nights(1, files({ count: 0 }, { identity: '2' })),

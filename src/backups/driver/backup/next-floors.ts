@@ -1,4 +1,5 @@
 import { isOfSameApplication, knownBackupsOf, planNameOf, readyBackups } from '#backups/api/plan-backups.ts';
+import { claimStateAfter } from '#backups/data-loss/claim-state.ts';
 import { comparedBackups } from '#backups/data-loss/data-losses.ts';
 import { floorsAfter } from '#backups/data-loss/floors.ts';
 import { copiesAfter } from '#backups/data-loss/rescue-copies.ts';
@@ -23,6 +24,10 @@ export function nextFloors(
   const previous = comparedBackups(own)[0] ?? comparedBackups(all)[0];
   if (previous === undefined) return undefined;
   const restores = pastRestores(own, referents).filter((one) => !one.hasFailed && !one.isOfOtherData);
-  const floors = [...floorsAfter(previous, restores, all), ...copiesAfter(previous, all)];
+  const floors = [
+    ...floorsAfter(previous, restores, all),
+    ...copiesAfter(previous, all),
+    ...claimStateAfter(previous, restores, all),
+  ];
   return floors.length > 0 ? floors : undefined;
 }
