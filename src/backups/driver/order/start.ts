@@ -56,6 +56,7 @@ import {
 import type { RunningOrder } from './running.ts';
 import { JOB_CREATED, orderWithStatus, startedAt, statusOf, statusSteps } from './status.ts';
 import { isOfFiles, targetSourceOf } from './target-reads.ts';
+import { afterPreparation } from './volume-preparation.ts';
 
 /** The result of evaluating an order before any live reads. A plan is already final. */
 export type OrderEvaluation = OrderPlan | StartableOrder | RunningOrder;
@@ -67,6 +68,8 @@ export interface StartableOrder extends ResolvedOrder {
   /** For a restore: a conflict that only its pod can decide. */
   readonly conflict?: DestinationConflict | undefined;
   readonly passwords?: PasswordScope;
+  /** Asks for the Job that does the work, even if another one must run before it. */
+  readonly isRehearsal?: boolean;
 }
 
 /** An order of this driver, with its references resolved. */
@@ -301,6 +304,10 @@ export function planStart(start: StartableOrder, input: OrderInput): OrderPlan {
   const built = buildJob({ order, strategyRef, strategy, parameters, render: render(context), claimFloor });
   if (!built.ok)
     return planFailure(order, `JobBackupStrategy ${strategyRef.name}: ${built.problem}`, { facts });
+  const next = start.isRehearsal
+    ? built
+    : afterPreparation(start, { ...built, claims: target.claims, previous }, input);
+  if ('plan' in next) return next.plan;
   const reason = order.kindInfo.started;
   return orderPlan(order, 'started', {
     reason,
@@ -308,7 +315,7 @@ export function planStart(start: StartableOrder, input: OrderInput): OrderPlan {
     facts: [...facts, { label: 'job', text: `${order.jobName}, to be created` }],
     // A Plan would repeat the note for every slot.
     findings: isManualBackup(order) ? cozystackNotes(referents, ['spec', 'backupClassName']) : [],
-    steps: startSteps(order, built.job),
+    steps: startSteps(order, next.job),
     events: [eventOf(order, 'Normal', reason, createdMessage(order.jobName))],
   });
 }

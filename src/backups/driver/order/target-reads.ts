@@ -72,7 +72,9 @@ export function targetReads(start: Start): readonly LabelledReference[] {
   const needsCapacity = restore
     ? usesVariable(strategy, 'Target.CapacityBytes')
     : hasWorkStorageClass(parameters);
-  if (needsCapacity) reads.push(claimsIn(namespace));
+  // The age of a backup claim tells whether it needs to be made writable.
+  const mayPrepare = !restore && Boolean(parameters['claim'] && parameters['dataClaim']);
+  if (needsCapacity || mayPrepare) reads.push(claimsIn(namespace));
   return reads;
 }
 

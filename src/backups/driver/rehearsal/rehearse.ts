@@ -6,6 +6,7 @@ import {
   resolveBackupClass,
   unmatchedApplication,
 } from '#backups/api/backup-class.ts';
+import { backupsIn, planNameOf } from '#backups/api/plan-backups.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/api/resources.ts';
 import { connectionOf } from '#backups/database/target.ts';
 import { evaluateBackupJob } from '#backups/driver/backup/backup-order.ts';
@@ -101,7 +102,7 @@ function planWatched(
   return { work, undefinedVariable };
 }
 
-function rehearseStart(start: StartableOrder, input: OrderInput): Rehearsal {
+function rehearseStart(start: StartableOrder, input: OrderInput, isFirst: boolean): Rehearsal {
   const reference = applicationReference(start);
   const found = input.live.object(reference);
   // These lists arrive together with the application, so that the Job is rendered only once.
@@ -141,8 +142,14 @@ function rehearseStart(start: StartableOrder, input: OrderInput): Rehearsal {
     job,
     problems,
     doubts: () => [...checkDoubts, ...jobDoubts(), ...fileOwnerDoubts(start, application)],
-    needs: problems.length === 0 ? scriptNeeds(start, application, connection) : [],
+    needs: problems.length === 0 ? scriptNeeds(start, application, connection, isFirst) : [],
   };
+}
+
+/** False if the Backups were not read. */
+function isFirstOfPlan(backupJob: KubeObject, referents: Referents): boolean {
+  const index = backupsIn(referents, backupJob.metadata.namespace);
+  return index !== undefined && !index.byPlan.has(planNameOf(backupJob) ?? '');
 }
 
 export function rehearseBackup(object: KubeObject, given: OrderInput): Rehearsal | undefined {
@@ -158,7 +165,10 @@ export function rehearseBackup(object: KubeObject, given: OrderInput): Rehearsal
   );
   const found = referents.find(BACKUP_CLASS, '', spec.backupClassName);
   const assignedBy = found.state === 'found' ? found.object : undefined;
-  if (work.state === 'startable') return { ...rehearseStart(work, input), podFix: POD_FIX, assignedBy };
+  if (work.state === 'startable') {
+    const rehearsal = rehearseStart({ ...work, isRehearsal: true }, input, isFirstOfPlan(object, referents));
+    return { ...rehearsal, podFix: POD_FIX, assignedBy };
+  }
   if (work.state === 'hasJob' || work.state === 'foreign') return undefined;
   const entry = resolveBackupClass(found, spec.applicationRef);
   const path = ['spec', 'backupClassName'];
