@@ -15,6 +15,8 @@ export interface FilesUser {
   readonly group: number | undefined;
   readonly isRoot: boolean;
   readonly capabilities: readonly string[];
+  /** With another level, the runtime would relabel the files, and the application could no longer read them. */
+  readonly seLinuxOptions: Json | undefined;
 }
 
 function capabilitiesOf(container: Json): readonly string[] {
@@ -39,6 +41,7 @@ function userOf(container: Json, pod: Json | undefined): FilesUser {
     group,
     isRoot,
     capabilities: isRoot ? capabilitiesOf(container) : [],
+    seLinuxOptions: setting('seLinuxOptions'),
   };
 }
 
@@ -56,5 +59,11 @@ export function filesUser(
   const own = users.find(({ capabilities }) => capabilities.includes('CHOWN')) ?? users[0] ?? userOf({}, pod);
   const [, user, group] = STATED_USER.exec(runAsUser) ?? [];
   if (user === undefined) return own;
-  return { user: Number(user), group: group ? Number(group) : own.group, isRoot: false, capabilities: [] };
+  return {
+    ...own,
+    user: Number(user),
+    group: group ? Number(group) : own.group,
+    isRoot: false,
+    capabilities: [],
+  };
 }

@@ -272,10 +272,17 @@ function observedCause(pod: KubeObject, events: readonly KubeObject[]): PodCause
   return warning && { state: 'waiting', cause: plainCause(`the pod cannot start: ${eventText(warning)}`) };
 }
 
+/** OpenEBS's LVM and ZFS drivers refuse to mount a volume beside the application. */
+function sharedMountAdvice(pod: KubeObject, cause: Cause): string | undefined {
+  if (!isStrategyPod(pod) || !causeText(cause).includes('verifyMount: device already mounted'))
+    return undefined;
+  return 'OpenEBS mounts a volume in a second pod only if its LVMVolume or ZFSVolume has spec.shared: "yes"';
+}
+
 /** Diagnoses a pod. Returns undefined if it has succeeded, is running normally or is starting without an error. */
 export function podCause(pod: KubeObject, events: readonly KubeObject[] = []): PodCause | undefined {
   const found = observedCause(pod, events);
-  const advice = found && diskAdvice(pod, found.cause);
+  const advice = found && (diskAdvice(pod, found.cause) ?? sharedMountAdvice(pod, found.cause));
   return advice ? { ...found, cause: withAdvice(found.cause, excerpt(advice)) } : found;
 }
 

@@ -238,6 +238,40 @@ test.each<[string, Given, object, string[] | undefined, string]>([
   },
 );
 
+const LEVEL = { level: 's0:c1,c2' };
+const OF_POD = { securityContext: { seLinuxOptions: { level: 's0:c7' }, seLinuxChangePolicy: 'Recursive' } };
+const labelling = {
+  ...FILES,
+  'minutehand.dev/job': '{"pod":{"securityContext":{"seLinuxOptions":{"level":"s0:c9"}}}}',
+};
+
+test.each<[string, Given, object]>([
+  ["the pod's", { pod: OF_POD }, OF_POD.securityContext],
+  [
+    "the container's",
+    { pod: { ...OF_POD, ...secured({ seLinuxOptions: LEVEL }) } },
+    { seLinuxOptions: LEVEL },
+  ],
+  [
+    "the container's with a stated user",
+    { pod: secured({ seLinuxOptions: LEVEL }), parameters: { runAsUser: '7' } },
+    { seLinuxOptions: LEVEL },
+  ],
+  ["the application's, and not the class's", { pod: OF_POD, ofClass: labelling }, OF_POD.securityContext],
+  [
+    "the class's, if the application has none",
+    { ofClass: labelling },
+    { seLinuxOptions: { level: 's0:c9' } },
+  ],
+  [
+    "the application's for SQLite too",
+    { pod: OF_POD, ofClass: { ...FILES, format: 'sqlite' }, parameters: { dataClaim: 'data', path: 'a.db' } },
+    OF_POD.securityContext,
+  ],
+])('the SELinux settings are %s', (_, given, expected) => {
+  expect(backUp(given).pod.securityContext).toMatchObject(expected);
+});
+
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 
 test("the pods have the application's constraints, and a backup follows a running pod that mounts the claim", () => {

@@ -159,3 +159,13 @@ test.each([
     cause,
   );
 });
+
+test.each([
+  [{ 'jobdriver.backups.cozystack.io/mode': 'backup' }, true],
+  [{}, false],
+])('with the labels %o, a second mount that OpenEBS refuses gets advice: %s', (labels, hasAdvice) => {
+  const note = 'rpc error: code = Internal desc = verifyMount: device already mounted at [/var/lib/kubelet]';
+  const own = { ...CREATING, metadata: { ...CREATING.metadata, labels } };
+  const { cause } = jobCause('dump-1', [own], [warning('Pod', 'dump-1-abcde', 'FailedMount', note)]);
+  expect(causeText(cause).includes('spec.shared: "yes"')).toBe(hasAdvice);
+});
