@@ -18,7 +18,7 @@ for (const release of testedReleases('0.12.0'))
         await directory(),
         'mkdir cache; echo new | tee cache/page later',
       );
-      const site = await openStoredBackups(backups, await directory(), setup);
+      const site = await openStoredBackups(backups, await directory(), { ...setup, values: {} });
       succeeds(await site.verify('test -s secret.key'));
 
       succeeds(await site.restoreNewest());
@@ -26,7 +26,15 @@ for (const release of testedReleases('0.12.0'))
       // Only the Backup has the exclusion.
       expect(await sh("cat cache/page; sqlite3 app.db 'SELECT * FROM notes'")).toBe('new\nfirst');
 
-      await sh('rm -r notes');
+      await sh('touch app.db');
+      // The Plan has no passphrase, and goes on.
+      succeeds(await site.take());
+      expect(await site.health()).toMatchObject({
+        reason: 'BackupUnencrypted',
+        message: expect.stringContaining('stored unencrypted'),
+      });
+
+      await sh('rm app.db');
       succeeds(await site.take());
       expect(await site.health()).toMatchObject({ state: 'failing', reason: 'DataLoss' });
     });

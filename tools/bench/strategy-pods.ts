@@ -83,6 +83,7 @@ export async function podsOf(
         restoreMode: 'exact',
         ...(format && { format, image: format }),
         ...(dataOf && { dataClaim: 'data' }),
+        ...(format === 'files' && !('backup-encryption' in secrets(undefined)) && { encryption: 'none' }),
       },
       ...(format && { Format: format }),
       Release: names,

@@ -88,7 +88,8 @@ export async function explainPlan(
       strategy?.state === 'found' && templates
         ? destinationOf(strategy.object, { ...own, ...parameters }, namespace, templates)
         : null,
-    encryptionSecret: requiredEncryptionSecret({ ...own, ...parameters }) ?? null,
+    encryptionSecret:
+      requiredEncryptionSecret({ ...own, ...parameters }, index?.byPlan.has(name) === false) ?? null,
     retention: retention === 'keep-all' ? null : retention,
     retentionPaused: whyRetentionIsPaused(plan, settings, hasDriver),
     verify: planSettingText(plan, settings, 'verify') ?? null,

@@ -30,9 +30,17 @@ export function areOfFiles(...backups: readonly RestorePoint[]): boolean {
   return backups.every(({ contents }) => contents?.files !== undefined);
 }
 
-export function claimStateOf({ contents, takenAt = 0 }: RestorePoint): ClaimState {
+export function claimStateOf({ contents, takenAt }: RestorePoint): ClaimState {
   const { files, liveBytes = 0, identity, tallies } = { ...contents };
-  return { count: 0, sqlite: 0, ...files, takenAt, bytes: liveBytes, identity, tally: tallies?.[0] };
+  return {
+    count: 0,
+    sqlite: 0,
+    ...files,
+    takenAt: Number(takenAt),
+    bytes: liveBytes,
+    identity,
+    tally: tallies?.[0],
+  };
 }
 
 export function rowsIn({ tally = '' }: ClaimState): Tally {

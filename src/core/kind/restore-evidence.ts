@@ -28,6 +28,7 @@ export interface BackupProblem {
     | 'DataLoss'
     | 'BackupIncomplete'
     | 'BackupStale'
+    | 'BackupUnencrypted'
     | 'StorageCheckFailed'
     | 'RetentionBlocked'
     | 'RestoreFailed'

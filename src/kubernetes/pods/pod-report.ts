@@ -73,6 +73,7 @@ export function readPodReport(message: string): PodReport {
 /** The warnings and notes that a rule or a command acts on. `NAME` stands for the name of a database. */
 const REMARKS = {
   oldPassphrase: /The passphrase does not decrypt .*? PASSPHRASE_OLD\./,
+  unencrypted: /The files are stored unencrypted.*? encryption to none\./,
   // In a Backup of several databases, this estimate starts with a name.
   fewLocks:
     /(?:(?:NAME|\S+): )?A restore in one transaction may run out of locks\. Raise max_locks_per_transaction\./,

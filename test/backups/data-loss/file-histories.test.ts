@@ -5,7 +5,9 @@ import { judgeHistory } from '#test/backups/support/file-verdicts.ts';
 import { HISTORIES, play } from '#test/backups/support/file-world.ts';
 import { withRepetitions } from '#test/support/test-length.ts';
 
-const { Census } = await import(new URL('../../../charts/minutehand/scripts/files/census.ts', import.meta.url).href);
+const { Census } = await import(
+  new URL('../../../charts/minutehand/scripts/files/census.ts', import.meta.url).href
+);
 
 afterEach(() => vi.useRealTimers());
 

@@ -305,7 +305,7 @@ test.each([
     [...READY, filesWith({ bucket: undefined, claim: 'dumps' })],
     [/PersistentVolumeClaim shop\/dumps/],
   ],
-  ['encryption', [READY[0], READY[2], filesWith({})], [/backup-encryption .* Backups are not encrypted/]],
+  ['encryption', [READY[0], READY[2], filesWith({})], [/backup-encryption .* backups fail/]],
   [
     "the class's passphrase",
     [...READY, filesWith({ encryptionSecret: 'key' })],

@@ -1,10 +1,10 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import { chmod, mkdir, readdir, readFile, rm, truncate, utimes, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readdir, readFile, rm, stat, truncate, utimes, writeFile } from 'node:fs/promises';
 import { createServer as createHttpServer, request as forward } from 'node:http';
 import { createServer } from 'node:net';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { ArtifactState } from '#backups/storage/artifact-state.ts';
@@ -398,6 +398,44 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     const plain = await uploaded(next('orders-102', { ...earlier, encryption: 'none' }), secrets);
     expect(await readFile(plain.file(), 'utf8')).toBe('customers\n');
     await uploaded(next('orders-103'));
+  });
+
+  test.each([
+    [0o2775, 0o777],
+    [0o777, 0o777],
+    [0o775, 0o775],
+    [0o755, 0o755],
+  ])("on a volume whose root has the mode %i, the namespace's directory gets %i", async (root, expected) => {
+    const own = await directory();
+    await chmod(own, root);
+    const script = '. "$0"; umask 022; directory=$VOLUME/shop; make_directory';
+    await execa('sh', ['-ec', script, 'charts/minutehand/scripts/storage/volume.sh'], {
+      env: { VOLUME: own },
+    });
+    expect((await stat(join(own, 'shop'))).mode & 0o777).toBe(expected);
+  });
+
+  test('files need a passphrase, unless the class declines it, or their Plan or an undo would be left without a Backup', async () => {
+    const namespace = randomUUID();
+    const files = (name: string, more = {}) =>
+      backupOn('volume', { format: 'files', ...more }, namespace, name);
+    const warned = {
+      exitCode: 0,
+      message: expect.stringMatching(/\nwarning: The files are stored unencrypted/),
+    };
+    const quiet = { exitCode: 0, message: expect.not.stringContaining('warning') };
+    const first = files('wiki-100');
+    expect(await first.upload()).toMatchObject(
+      failure(/needs a passphrase. Create Secret backup-encryption/),
+    );
+    expect(await first.files()).toEqual([]);
+    expect(await files('staging-100-undo').upload()).toMatchObject(warned);
+    expect(await files('wiki-101', { encryption: 'none' }).upload()).toMatchObject(quiet);
+    expect(await files('wiki-102').upload()).toMatchObject(warned);
+    const encrypted = files('wiki-103');
+    expect(await encrypted.upload(passphrase(PHRASE))).toMatchObject(quiet);
+    expect(await readFile(encrypted.file(), 'utf8')).not.toContain('customers');
+    expect(await files('wiki-104-undo').upload()).toMatchObject(failure(/previous Backup is encrypted/));
   });
 
   test('a BackupJob with a name of its own stores nothing after the Secret is lost', async () => {

@@ -1422,9 +1422,12 @@ strategies:
             {% assign user = Application.spec.template.spec.containers[0].securityContext.runAsUser | default: ofPod %}
             {% assign ofPod = Application.spec.template.spec.securityContext.runAsGroup | default: nil %}
             {% assign group = Application.spec.template.spec.containers[0].securityContext.runAsGroup | default: ofPod %}
+            {% assign ofPod = Application.spec.template.spec.securityContext.seLinuxOptions | default: nil %}
+            {% assign label = Application.spec.template.spec.containers[0].securityContext.seLinuxOptions | default: ofPod %}
             {
               "runAsUser": {{ user | json }}, {% if user == 0 %}"runAsNonRoot": false,{% endif %} "runAsGroup": {{ group | json }},
-              "fsGroup": {{ Application.spec.template.spec.securityContext.fsGroup | default: nil | json }}, "fsGroupChangePolicy": "OnRootMismatch"
+              "fsGroup": {{ Application.spec.template.spec.securityContext.fsGroup | default: nil | json }}, "fsGroupChangePolicy": "OnRootMismatch",
+              "seLinuxOptions": {{ label | json }}, "seLinuxChangePolicy": {{ Application.spec.template.spec.securityContext.seLinuxChangePolicy | default: nil | json }}
             }
             {% endif %}
         affinity:
@@ -1551,9 +1554,12 @@ strategies:
             {% assign user = Application.spec.template.spec.containers[0].securityContext.runAsUser | default: ofPod %}
             {% assign ofPod = Application.spec.template.spec.securityContext.runAsGroup | default: nil %}
             {% assign group = Application.spec.template.spec.containers[0].securityContext.runAsGroup | default: ofPod %}
+            {% assign ofPod = Application.spec.template.spec.securityContext.seLinuxOptions | default: nil %}
+            {% assign label = Application.spec.template.spec.containers[0].securityContext.seLinuxOptions | default: ofPod %}
             {
               "runAsUser": {{ user | json }}, {% if user == 0 %}"runAsNonRoot": false,{% endif %} "runAsGroup": {{ group | json }},
-              "fsGroup": {{ Application.spec.template.spec.securityContext.fsGroup | default: nil | json }}, "fsGroupChangePolicy": "OnRootMismatch"
+              "fsGroup": {{ Application.spec.template.spec.securityContext.fsGroup | default: nil | json }}, "fsGroupChangePolicy": "OnRootMismatch",
+              "seLinuxOptions": {{ label | json }}, "seLinuxChangePolicy": {{ Application.spec.template.spec.securityContext.seLinuxChangePolicy | default: nil | json }}
             }
             {% endif %}
         affinity:
@@ -1883,9 +1889,12 @@ strategies:
             {% assign user = Application.spec.template.spec.containers[0].securityContext.runAsUser | default: ofPod %}
             {% assign ofPod = Application.spec.template.spec.securityContext.runAsGroup | default: nil %}
             {% assign group = Application.spec.template.spec.containers[0].securityContext.runAsGroup | default: ofPod %}
+            {% assign ofPod = Application.spec.template.spec.securityContext.seLinuxOptions | default: nil %}
+            {% assign label = Application.spec.template.spec.containers[0].securityContext.seLinuxOptions | default: ofPod %}
             {
               "runAsUser": {{ user | json }}, {% if user == 0 %}"runAsNonRoot": false,{% endif %} "runAsGroup": {{ group | json }},
-              "fsGroup": {{ Application.spec.template.spec.securityContext.fsGroup | default: nil | json }}, "fsGroupChangePolicy": "OnRootMismatch"
+              "fsGroup": {{ Application.spec.template.spec.securityContext.fsGroup | default: nil | json }}, "fsGroupChangePolicy": "OnRootMismatch",
+              "seLinuxOptions": {{ label | json }}, "seLinuxChangePolicy": {{ Application.spec.template.spec.securityContext.seLinuxChangePolicy | default: nil | json }}
             }
             {% endif %}
         affinity:
@@ -2012,9 +2021,12 @@ strategies:
             {% assign user = Application.spec.template.spec.containers[0].securityContext.runAsUser | default: ofPod %}
             {% assign ofPod = Application.spec.template.spec.securityContext.runAsGroup | default: nil %}
             {% assign group = Application.spec.template.spec.containers[0].securityContext.runAsGroup | default: ofPod %}
+            {% assign ofPod = Application.spec.template.spec.securityContext.seLinuxOptions | default: nil %}
+            {% assign label = Application.spec.template.spec.containers[0].securityContext.seLinuxOptions | default: ofPod %}
             {
               "runAsUser": {{ user | json }}, {% if user == 0 %}"runAsNonRoot": false,{% endif %} "runAsGroup": {{ group | json }},
-              "fsGroup": {{ Application.spec.template.spec.securityContext.fsGroup | default: nil | json }}, "fsGroupChangePolicy": "OnRootMismatch"
+              "fsGroup": {{ Application.spec.template.spec.securityContext.fsGroup | default: nil | json }}, "fsGroupChangePolicy": "OnRootMismatch",
+              "seLinuxOptions": {{ label | json }}, "seLinuxChangePolicy": {{ Application.spec.template.spec.securityContext.seLinuxChangePolicy | default: nil | json }}
             }
             {% endif %}
         affinity:

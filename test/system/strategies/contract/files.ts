@@ -57,6 +57,8 @@ export async function prepareFiles(claim: string, data = DATA) {
     application: filesApplication(),
     objects: [claimObject('data')],
     parameters: {},
+    // The storage tests cover the encryption.
+    values: { classes: { files: { parameters: { encryption: 'none' } } } },
     claims: { data: claim },
     image: { hasPasswdEntry: false },
   };

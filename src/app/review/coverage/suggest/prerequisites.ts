@@ -71,7 +71,7 @@ function storageNeed({ bucket, claim }: Parameters): Need {
 }
 
 function encryptionNeed(parameters: Parameters): Need {
-  const required = requiredEncryptionSecret(parameters);
+  const required = requiredEncryptionSecret(parameters, true);
   const result = required ? 'backups fail' : 'Backups are not encrypted';
   const why = `Without its key PASSPHRASE, ${result} (docs/backups/storage.md#encryption).`;
   return ['Secret', required ?? DEFAULT_ENCRYPTION_SECRET, why];
@@ -101,8 +101,13 @@ function schedulerComments(plan: KubeObject, input: SuggestInput): readonly stri
 export function namespaceComments(choice: Choice, plan: KubeObject, input: SuggestInput): readonly string[] {
   const entry = entryOf(choice, input);
   const parameters = entry.state === 'matched' ? entry.parameters : {};
+  const defaults: Parameters =
+    choice.className === FILES_CLASS && entry.state !== 'matched' ? { format: 'files' } : {};
   const isPlain = endsEncryption(parameters);
-  const needs = [storageNeed(parameters), ...(isPlain ? [] : [encryptionNeed(parameters)])];
+  const needs = [
+    storageNeed(parameters),
+    ...(isPlain ? [] : [encryptionNeed({ ...defaults, ...parameters })]),
+  ];
   const plain = `BackupClass ${choice.className} stores unencrypted Backups. To encrypt them, remove its parameter encryption.`;
   return [
     ...needs.flatMap((need) => absenceComment(need, plan.metadata.namespace ?? '', input)),
