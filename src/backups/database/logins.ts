@@ -1,4 +1,17 @@
-/** Orders the logins that a pod tries. It takes the first whose user and password exist, which only it can see. */
+/**
+ * Lists the logins that a pod tries. The pod takes the first whose user and password exist, because only the pod can
+ * read the Secrets. The order is:
+ *
+ * 1. The logins in the Plan's Secret, in the order of `SECRET_ORDER`:
+ *    - `named`: the user under a key such as `username`, with the key `password`
+ *    - `administrator`: the engine's administrator, with a key such as `postgres-password`
+ *    - `unnamed`: the key `password`, for the Plan's user or the administrator
+ *    The `stated` logins, which the workload's variables describe, go among them as `orderWithStated` says.
+ * 2. The same three in the server's own Secret, if that is another one.
+ * 3. The password that the restore's Secret or the class gives, or none if the engine allows that.
+ *
+ * If the Plan names a `passwordKey`, steps 1 and 2 each try only that key.
+ */
 
 import { listItems } from '#backups/api/parameter-lists.ts';
 import type { Parameters } from '#backups/api/parameters.ts';
@@ -28,6 +41,18 @@ export interface LoginSource {
   readonly workloadSecret: string | undefined;
   readonly stated: readonly WorkloadLogin[];
 }
+
+type LoginKind = 'named' | 'administrator' | 'unnamed' | 'stated';
+
+const USUAL_ORDER: readonly LoginKind[] = ['named', 'administrator', 'unnamed'];
+const SECRET_ORDER: Readonly<Record<Protocol, readonly LoginKind[]>> = {
+  postgres: USUAL_ORDER,
+  // The user beside root usually has the rights for only one database.
+  mysql: ['administrator', 'named', 'unnamed'],
+  redis: USUAL_ORDER,
+  mongodb: USUAL_ORDER,
+  other: USUAL_ORDER,
+};
 
 /** The keys that Secrets usually have. */
 interface UsualKeys {
@@ -138,13 +163,6 @@ function namedLogin(secret: string, source: LoginSource): Login {
   return { secret, user: userKeys(secret, source), password: [...own, ...keysIn(secret, usual.password)] };
 }
 
-/** The logins whose user follows from the names of a Secret's keys. */
-function namedLogins(secret: string, source: LoginSource): readonly Login[] {
-  const administrator = administratorLogin(secret, source);
-  const named = namedLogin(secret, source);
-  return source.protocol === 'mysql' ? [administrator, named] : [named, administrator];
-}
-
 /** A password without a user is that of the Plan's user, or else of the administrator. */
 function unnamedLogin(secret: string, source: LoginSource): Login {
   const password = keysIn(secret, USUAL_KEYS[source.protocol].password);
@@ -173,26 +191,38 @@ function loginWithoutKey(source: LoginSource): Login {
   return { secret, user, password: isOptional ? [given, NOTHING] : [given] };
 }
 
-function loginsWithKey(source: LoginSource): readonly Login[] {
-  const { parameters, secret, workloadSecret, stated } = source;
-  const others = workloadSecret && workloadSecret !== secret ? [workloadSecret] : [];
-  const { passwordKey } = parameters;
-  if (passwordKey) return [secret, ...others].map((one) => loginWithKey(one, listItems(passwordKey), source));
-
+/** The order for the Plan's Secret. */
+function orderWithStated(source: LoginSource): readonly LoginKind[] {
+  const { protocol, parameters, secret, stated } = source;
+  const order = SECRET_ORDER[protocol];
   // An application's user of MongoDB usually exists only in its own database, so the server's administrator is first.
-  const first = source.protocol === 'mongodb' && !parameters['secret'] ? statedLogins(source) : [];
-  const logins = [...first, ...namedLogins(secret, source)];
-  // In a Secret that the server reads, its variables say what each key means. Redis has no variable for a user.
+  if (protocol === 'mongodb' && !parameters['secret']) return ['stated', ...order];
+  // In a Secret that the server reads, its variables say whose password a key is. Redis has no variable for a user.
   const isExplained = stated.some((login) => readsSecret(login, secret));
-  const isOtherUser = USUAL_KEYS[source.protocol].administrator === '' && planUser(source) !== undefined;
-  if (isExplained && !isOtherUser) logins.push(...statedLogins(source), unnamedLogin(secret, source));
-  else logins.push(unnamedLogin(secret, source), ...statedLogins(source));
-  for (const other of others) logins.push(...namedLogins(other, source), unnamedLogin(other, source));
-  return logins;
+  const isOtherUser = USUAL_KEYS[protocol].administrator === '' && planUser(source) !== undefined;
+  if (isExplained && !isOtherUser) return order.toSpliced(order.indexOf('unnamed'), 0, 'stated');
+  return [...order, 'stated'];
+}
+
+const LOGINS_BY_KIND: Readonly<
+  Record<LoginKind, (secret: string, source: LoginSource) => Login | readonly Login[]>
+> = {
+  named: namedLogin,
+  administrator: administratorLogin,
+  unnamed: unnamedLogin,
+  stated: (_, source) => statedLogins(source),
+};
+
+function loginsIn(secret: string, source: LoginSource): readonly Login[] {
+  const { passwordKey } = source.parameters;
+  if (passwordKey) return [loginWithKey(secret, listItems(passwordKey), source)];
+  const order = secret === source.secret ? orderWithStated(source) : SECRET_ORDER[source.protocol];
+  return order.flatMap((kind) => LOGINS_BY_KIND[kind](secret, source));
 }
 
 /** Lists the possible logins, the preferred one first. The pod skips those of another user than the Plan names. */
 export function loginsFor(source: LoginSource): readonly Login[] {
-  const logins = [...loginsWithKey(source), loginWithoutKey(source)];
+  const secrets = [...new Set([source.secret, source.workloadSecret || source.secret])];
+  const logins = [...secrets.flatMap((secret) => loginsIn(secret, source)), loginWithoutKey(source)];
   return logins.filter(({ user, password }) => user.length > 0 && password.length > 0);
 }
