@@ -50,7 +50,7 @@ export const FAST = new Set(ALL).difference(NOT_FAST).difference(QUICK);
 /** Files that only `.ci/run long` runs. Other files leave some of their tests to it, through test-length.ts. */
 export const ONLY_LONG = files(
   'system/strategies/{postgres,redis}*',
-  'system/strategies/{back-ends,disk,files,named-stores,s3-servers}.slow',
+  'system/strategies/{back-ends,disk,files,files-histories,named-stores,s3-servers}.slow',
   'system/strategies/contract/{*-replicas,postgres-*,mysql-{accounts,values,vector},timescale}.slow',
   'system/strategies/layouts/layouts.slow',
   'cluster/backups/{every-engine,hosted,lost-backups,major-upgrade,missing-database,round-trip}',
