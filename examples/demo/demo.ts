@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { styleText } from 'node:util';
 import { CLUSTER, CLUSTER_TIME } from '#examples/status/cluster.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
-import { endRun, startNewRuns } from './cluster.ts';
 import { playNight } from './play-night.ts';
 
 async function tour(cwd: string): Promise<void> {
@@ -16,48 +15,46 @@ async function tour(cwd: string): Promise<void> {
     console.log(`${styleText('bold', title)}\n\n$ minutehand ${command}\n${stdout}`);
   }
 
-  // The first tick initializes every status, which would fill the screen.
-  await runMinutehand('reconcile -f manifests --state state --now 2026-10-24T20:59:20Z'.split(' '), { cwd });
   console.log(
-    'The commands are real, but the cluster and the clock are simulated with files.\nNo pod runs, and the failures and Backups in steps 3 to 5 are invented.\n',
+    'The commands are real, but the cluster and the clock are simulated with files.\nNo pod runs, and the failures and Backups in steps 1 to 3 are invented.\n',
   );
-  await show(
-    '1. A tick creates the runs that are due, then exits.',
-    'reconcile -f manifests --state state --now 2026-10-24T21:00:20Z',
-  );
-  await startNewRuns(join(cwd, 'state'));
-  await endRun(join(cwd, 'state'), { kind: 'job', run: 'sync-29881260', at: '2026-10-24T21:02:00Z' });
-
-  await cp(join(cwd, 'manifests'), join(cwd, 'branch'), { recursive: true });
-  const file = join(cwd, 'branch', 'cron-jobs.yaml');
-  await writeFile(file, (await readFile(file, 'utf8')).replace('30 2 * * *', '0 22 * * *'));
-  await show(
-    '2. A pull request moves the invoices to 22:00, which adds an extra run tonight.',
-    'diff -f branch --base manifests --fail-on recommended --now 2026-10-24T21:05:00Z',
-    3,
-  );
-
   await writeFile(join(cwd, 'cluster.json'), CLUSTER);
   const input = `-f cluster.json --now ${CLUSTER_TIME}`;
-  await show('3. In another cluster, two jobs are broken. What is the cause?', `status ${input}`);
+  await show('1. Two jobs are broken. What is the cause?', `status ${input}`);
   await show(
-    "4. Each Backup is tested by restoring it. Sunday's has failed its test.",
+    "2. Each Backup is tested by restoring it. Sunday's has failed its test.",
     `get backups ${input}`,
   );
   await show(
-    '5. A release on Sunday at noon damaged the data. Which Backup is fit to restore?',
+    '3. A release on Sunday at noon damaged the data. Which Backup is fit to restore?',
     `restore plan/orders --before 2026-11-29T12:00:00Z --dry-run=client ${input}`,
   );
 
   await cp(join(import.meta.dirname, '../scheduling/month-end.yaml'), join(cwd, 'month-end.yaml'));
   await show(
-    '6. With minutehand.dev/cron: "0 18 B#-1 * *", a CronJob runs on the last business day.',
+    '4. With minutehand.dev/cron: "0 18 B#-1 * *", a CronJob runs on the last business day.',
     'next -f month-end.yaml --count 3 --now 2026-10-24T21:05:00Z',
   );
   await cp(join(import.meta.dirname, '../scheduling/after.yaml'), join(cwd, 'after.yaml'));
   await show(
-    '7. With minutehand.dev/after, a migration of 03:00 waits until its backup has succeeded.',
+    '5. With minutehand.dev/after, a migration of 03:00 waits until its backup has succeeded.',
     'simulate cronjob/migrate -f after.yaml --for 1d --duration 20m --now 2026-10-26T12:00:00Z',
+  );
+
+  await cp(join(cwd, 'manifests'), join(cwd, 'branch'), { recursive: true });
+  const file = join(cwd, 'branch', 'cron-jobs.yaml');
+  await writeFile(file, (await readFile(file, 'utf8')).replace('30 2 * * *', '0 22 * * *'));
+  await show(
+    '6. A pull request moves the invoices to 22:00, which adds an extra run tonight.',
+    'diff -f branch --base manifests --fail-on recommended --now 2026-10-24T21:05:00Z',
+    3,
+  );
+
+  // The first tick initializes every status, which would fill the screen.
+  await runMinutehand('reconcile -f manifests --state state --now 2026-10-24T20:59:20Z'.split(' '), { cwd });
+  await show(
+    '7. In the cluster, Minutehand starts every minute, creates the runs that are due, and exits.',
+    'reconcile -f manifests --state state --now 2026-10-24T21:00:20Z',
   );
   console.log('For a whole night with a clock change and an outage: npm run demo -- --night');
   console.log('To use minutehand in any directory, run this in the clone: export PATH="$PWD/bin:$PATH"');

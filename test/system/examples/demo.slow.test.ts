@@ -11,9 +11,11 @@ async function demo(...args: string[]): Promise<string> {
 }
 
 describe('the demo', () => {
-  test('shows a tick, a diff, a failure with its cause, the choice of a restore, a calendar and a follower', async () => {
+  test('begins with a failure and its cause, and shows a restore, a calendar, a follower, a diff and a tick', async () => {
     const output = await demo();
-    expect(output).toMatch(/^fired +CronJob shop.sync.*^guard +extra-run.*^failing .*cause: .*password/ms);
+    expect(output).toMatch(
+      /^1\. .*^failing .*cause: .*password.*^2\. .*^guard +extra-run.*^fired +CronJob shop.sync/ms,
+    );
     expect(output).toMatch(
       /simulated.*Chosen: +backup.orders-29930520.*Passed over: backup.orders-29931960/s,
     );
