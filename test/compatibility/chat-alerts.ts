@@ -55,7 +55,8 @@ async function runTicks(
   for (now of ticks) {
     await cluster.tickAt(now + 40);
     for (const { body } of cluster.pushed.splice(0)) {
-      const jobs = JOBS.filter((name) => body.includes(`shop/${name}`));
+      const news = body.replace(/Still open: .*/, '');
+      const jobs = JOBS.filter((name) => news.includes(`shop/${name}`));
       sent.push(...jobs.map((job) => ({ at: time(now), job, isRecovery: /recovered/i.test(body) })));
     }
   }

@@ -23,9 +23,14 @@ function pauseId(key: ObjectKey): string {
   return String(hash32(keyId(key)));
 }
 
-function pauseText(key: ObjectKey, { since, isSuspended, isBackup, isForecastOnly }: Pause): string {
+function pauseText(
+  key: ObjectKey,
+  { since, isUnbroken, isSuspended, isBackup, isForecastOnly }: Pause,
+): string {
   const resume = shell`minutehand resume ${key.kind.toLowerCase()}/${key.name} -n ${key.namespace}`;
   const remedy = isForecastOnly ? 'resume it in its manifest' : `run ${resume}`;
+  if (isUnbroken)
+    return `it has been suspended since ${formatInstant(since)}; if that is not intended, ${remedy}`;
   if (!isBackup)
     return `suspensions have skipped all its slots since ${formatInstant(since)}; if that is not intended, ${remedy}, or move its slots out of the hours of a downscaler`;
   const advice = isSuspended

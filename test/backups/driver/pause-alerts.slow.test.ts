@@ -32,23 +32,25 @@ test.each([
   [{ cron: '0 0 5 * *', except: '2026-01-03..2026-03-01' }, [12, 19]],
   [{ cron: '0 0 B#3 * *', except: '2026-01-03..2026-01-14' }, []],
   [{ cron: '0 0 B#3 * *', except: '2026-01-03..2026-03-01' }, [12, 19]],
-  [{ cron: '0 0 25 * *', suspend: 'true' }, []],
+  [{ cron: '0 0 25 * *', suspend: 'true' }, [9, 16]],
 ])('a Plan with %j is reported on the days %j', async (annotations, expected) => {
   expect((await january(annotations)).days).toEqual(expected);
 });
 
 test('a suspended Plan is reported weekly with the command that resumes it, and keeps its health', async () => {
   const { site, days } = await january({ suspend: 'true' });
-  expect(days).toEqual([10, 17]);
+  expect(days).toEqual([9, 16]);
   expect(site.messages[0].split('\n')).toEqual([
     '⚠️ *Minutehand: 1 schedule paused for over a week*',
-    '`Plan shop/nightly` is paused: `every backup since 2026-01-03T00:00:00Z was skipped, because it is suspended; run minutehand resume plan/nightly -n shop`',
+    expect.stringMatching(
+      /^`Plan shop.nightly` is paused: `it has been suspended since 2026-01-02T.*run minutehand resume plan.nightly -n shop`$/,
+    ),
   ]);
   expect((await site.health()).state).toBe('suspended');
 });
 
 test('without reminders, a suspension is reported once', async () => {
-  expect((await january({ suspend: 'true' }, Infinity)).days).toEqual([10]);
+  expect((await january({ suspend: 'true' }, Infinity)).days).toEqual([9]);
 });
 
 test('one backup between two suspensions starts the week again', async () => {

@@ -68,10 +68,12 @@ test("a rare job's printed mute ends at its next slot, a chat's reminders contin
   expect(printed).toBe('mute cronjob/report -n shop --until 2026-08-01T00:00:00Z');
 
   await w.run('mute cronjob/report -n shop --for 7d');
-  expect(await messagesOn(2, 13)).toEqual([
-    expect.stringContaining('was muted'),
-    expect.stringContaining('has been failing since'),
-  ]);
+  const failing = expect.stringContaining('has been failing since');
+  expect(await messagesOn(2, 6)).toEqual([expect.stringContaining('was muted')]);
+  // The mute ends on the eighth day, and the weekly reminder follows on the fourteenth.
+  expect(await messagesOn(8, 1)).toEqual([failing]);
+  expect(await messagesOn(9, 5)).toEqual([]);
+  expect(await messagesOn(14, 1)).toEqual([failing]);
   await w.run(printed);
   expect(await messagesOn(15, 16)).toEqual([expect.stringContaining('was muted')]);
   await w.tickAt(FIRST + 31 * DAY + 10);

@@ -51,7 +51,8 @@ test('real failure histories report every lasting failure in time, and few singl
   /** Whether the latest message about the job in this period is an alert. */
   const hasAlert = (name: string, from: number, to: number) => {
     const lines = messages.filter(({ now }) => now >= from && now <= to).flatMap(({ lines }) => lines);
-    return lines.findLast((line) => line.includes(`shop/${name}\``))?.includes('recovered') === false;
+    const entries = lines.filter((line) => !line.startsWith('Still open:'));
+    return entries.findLast((line) => line.includes(`shop/${name}\``))?.includes('recovered') === false;
   };
   const streaks = JOBS.flatMap(({ name, period, streaks }) =>
     streaks.map((streak) => ({ name, period, ...streak })),

@@ -149,6 +149,19 @@ describe('a suspension without an annotation', () => {
     expect(JSON.stringify(w.messages)).not.toContain('parked');
   });
 
+  test('of a monthly job is sent before it loses a slot, and not again after that', async () => {
+    const monthly = nativeCronJob('invoices', '0 0 * * *');
+    const w = world([monthly]);
+    await w.until(DAY + 12 * HOUR);
+    w.store.edit(keyOf(monthly), (one) => ({
+      ...one,
+      spec: { ...one.spec, schedule: '0 0 9 * *', suspend: true },
+    }));
+    await w.until(45 * DAY + 12 * HOUR, DAY);
+    const text = expect.stringContaining(`it has been suspended since ${time(START + 2.5 * DAY + 120)}`);
+    expect(w.messages).toEqual([{ at: 9.5 * DAY, text }]);
+  });
+
   test('is not sent for a job that was parked before the first tick, and still has its old Jobs', async () => {
     const w = world([job]);
     w.advanceTo(START + 2 * DAY + HOUR);
@@ -229,6 +242,17 @@ describe('a guarantee', () => {
         ),
       },
     ]);
+  });
+
+  test.each([
+    ['for a day', time(START + 2 * DAY + 6 * HOUR), 2 * DAY + 6 * HOUR],
+    ['without an end', 'true', DAY + 18 * HOUR],
+  ])('whose schedule is muted %s and then deleted is reported once', async (_, mute, at) => {
+    const w = world([annotated(payout, { 'minutehand.dev/mute': mute })]);
+    await w.until(DAY + 6 * HOUR);
+    w.store.remove(keyOf(payout));
+    await w.until(3 * DAY);
+    expect(w.messages).toEqual([{ at, text: expect.stringContaining('is gone') }]);
   });
 
   test('is not reported as deleted if its schedule moves to another shard', async () => {

@@ -389,6 +389,30 @@ describe('a chat', () => {
     expect(heard).toEqual([minutes, [0]]);
   });
 
+  test.each([
+    ['still fails', [10], row('RunFailed')],
+    ['is stuck', [10], running('RunTooLong', -300)],
+    ['fails intermittently', [10], row('FailingIntermittently')],
+    ['has recovered', [], row('Succeeded')],
+    ['has never succeeded, and whose next run hangs', [400], running('RunFailed', 10)],
+  ])('hears of a job that %s after its mute in the minutes %j', (_title, expected, current) => {
+    const tick = sink({ ...CHAT, remindSeconds: Infinity }, undefined, { continuesAfterMute: true });
+    tick(0, [row('RunFailed')]);
+    expect(namesIn(tick(1, ROWS['mutedTo10']))).toEqual(['muted a']);
+    const heard = [10, 11, 90, 400, 3000].filter((minute) => tick(minute, [current]).message);
+    expect(heard).toEqual(expected);
+  });
+
+  test('hears with a recovery which alerts stay open, but not with a new alert', () => {
+    const tick = sink(CHAT);
+    const [a, b] = ['a', 'b'].map((name) => row('RunFailed', { name }));
+    tick(0, [a]);
+    expect(tick(1, [a, b]).message.stillOpen).toBeUndefined();
+    tick(2, [row('Succeeded'), b]);
+    const { message } = tick(40, [row('Succeeded'), b]);
+    expect(message).toMatchObject({ events: [{ status: 'recovered' }], stillOpen: [b.key] });
+  });
+
   test('hears of a long pause, and other sinks do not', () => {
     const paused = { ...row('Suspended'), longPause: { since: at(-20_000), isSuspended: true } };
     const messages = [CHAT, WEBHOOK, ALERTMANAGER].map((policy) => namesIn(sink(policy)(0, [paused])));

@@ -3,6 +3,7 @@ import { grouped } from '#core/text/plural.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { AlertEvent } from '#health/notify/event.ts';
 import { furtherWarnings } from '#health/status/health.ts';
+import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { type ChatEvent, chatEvent } from './chat-event.ts';
 import { type Entry, entriesByState, entriesOf } from './entries.ts';
@@ -30,6 +31,8 @@ const FOOTER_LENGTH = 200;
 const NAMES_SHARE = 0.4;
 /** An upper bound for the start of an entry, with its first name. */
 const HEAD_BYTES = 260;
+/** The space for the names of the alerts that stay open. */
+const STILL_OPEN_BYTES = 300;
 const LONG_TEXT = 810;
 const ENTRY_TEXT_BYTES = 1200;
 const GOOGLE_CHAT_PATH = /\/v1\/spaces\/[^/]+\/messages$/;
@@ -141,12 +144,27 @@ function unreadLines({ unread }: Notification, quote: Quote): readonly string[] 
   ];
 }
 
+/** The title counts these alerts, so the line has only the names that fit. */
+function stillOpenLines({ stillOpen = [], isBrief }: Notification, quote: Quote): readonly string[] {
+  let left = isBrief ? 0 : STILL_OPEN_BYTES;
+  const names = stillOpen
+    .map((key) => quote(inert(escapeText(alertSubjectText(key)))))
+    .filter((name) => {
+      left -= sizeOf(name) + 1;
+      return left >= 0;
+    });
+  if (names.length === 0) return [];
+  const others = stillOpen.length - names.length;
+  return [`Still open: ${names.join(', ')}${others > 0 ? `, and ${grouped(others)} more` : ''}`];
+}
+
 function chatBody(notification: Notification, quote: Quote, bytes: number): readonly string[] {
   const { events, untracked, gaps = [], isTest, report, isBrief = false } = notification;
   if (isTest) return ['Notifications reach this destination. No action is needed.'];
   if (report) return report.lines(quote, isBrief ? BRIEF_BYTES : bytes);
   const opening = [...unreadLines(notification, quote), ...gapLines(gaps, quote)];
-  const left = (isBrief ? BRIEF_BYTES : bytes) - opening.join('\n').length;
+  const closing = stillOpenLines(notification, quote);
+  const left = (isBrief ? BRIEF_BYTES : bytes) - [...opening, ...closing].join('\n').length;
   // The title's mark is enough if it applies to every entry.
   const isMixed = marksOf(notification).length > 1;
   const documents = events.map((event) => chatDocument(event, quote));
@@ -154,6 +172,7 @@ function chatBody(notification: Notification, quote: Quote, bytes: number): read
   const lines = [...opening, ...shown.map(({ text }) => text)];
   const omitted = events.length - shown.flatMap(({ named }) => named).length;
   if (omitted > 0) lines.push(`${grouped(omitted)} more are not shown.`);
+  lines.push(...closing);
   if (untracked > 0) lines.push(`${untrackedText(untracked)}.`);
   const lacksCauses = !isBrief && shown.some((entry) => entry.isBrief);
   if (omitted + untracked > 0 || lacksCauses)

@@ -57,6 +57,18 @@ test.each(ENDINGS)('a Slack message says "recovered" only for a recovery (status
   expect(slackText(of([ended(status)])).includes('recovered')).toBe(status === 'recovered');
 });
 
+test.each([
+  [1, '1 other alert stays open', /^Still open: `CronJob shop\/job-0`$/],
+  [900, '900 other alerts stay open', /^Still open: `CronJob shop\/job-0`, .*`, and 88\d more$/],
+])('a recovery counts %i alerts that stay open, and names the first', (length, count, names) => {
+  const stillOpen = Array.from({ length }, (_, index) => ({ ...FIRING.key, name: `job-${index}` }));
+  const [title, , last] = slackText(of([ended('recovered')], { stillOpen })).split('\n');
+  expect([title, last]).toEqual([
+    expect.stringContaining(`recovered, ${count}`),
+    expect.stringMatching(names),
+  ]);
+});
+
 test('schedules with one cause are one entry, whatever their containers, pods and ports', () => {
   const failed = (name: string, cause: string) => ({ ...FIRING, key: { ...FIRING.key, name }, cause });
   const events = [
