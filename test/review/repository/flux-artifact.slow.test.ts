@@ -118,3 +118,56 @@ test.each<[string, Files, string[]]>([
   };
   expect(await guardsOf({ ...FLUX, ...more }, edits)).toMatchObject({ guards });
 });
+
+const sparse = (...sparseCheckout: string[]): Files => ({
+  'cluster/source.yaml': source({ sparseCheckout }),
+});
+const NESTED = { ...FLUX, 'app/wiki/a.yaml': claim('wiki'), 'app/wiki-2/a.yaml': claim('second') };
+const OTHERS = ['cluster', './chart', 'listed/', 'app/release.yaml', 'app/claim.yaml'];
+
+test.each<[string, Files, string[]]>([
+  ['lists all deployed directories', sparse('cluster', 'app', 'listed', 'chart'), []],
+  ['leaves out a claim', sparse(...OTHERS, 'app/wiki-2'), ['deletes-data']],
+  ['has a prefix of another directory', sparse(...OTHERS, 'app/wiki'), []],
+  ['leaves out a chart', sparse('cluster', 'app', 'listed'), ['invalid']],
+  ['lists a missing directory', sparse('cluster', 'app', 'listed', 'chart', 'gone'), ['invalid']],
+  ['leaves out .sourceignore', { ...sparse(...OTHERS, 'app'), '.sourceignore': 'claim.yaml' }, []],
+])('a sparseCheckout that %s', async (_name, edits, guards) => {
+  expect(await guardsOf(NESTED, edits)).toMatchObject({ guards });
+});
+
+const including = (toPath?: string): Files => ({
+  'cluster/source.yaml': source({ include: [{ repository: { name: 'shared' }, toPath }] }),
+});
+const REFERRING = {
+  ...including(),
+  'app/kustomization.yaml': 'resources: [claim.yaml, release.yaml, ../shared/base]',
+};
+
+test.each<[string, Files]>([
+  ['a kustomization lists', REFERRING],
+  ['a Kustomization finds without a list', including('./app/vendor/shared')],
+  ['is the path of a Kustomization', { ...including(), 'cluster/shared.yaml': flux('shared') }],
+])('an included directory that %s is unresolved', async (_name, edits) => {
+  const { guards, found } = await guardsOf(FLUX, edits);
+  expect([guards, found]).toEqual([[], ['added other-repository']]);
+});
+
+test("the cluster's own directory can list an included directory", async () => {
+  const base = {
+    'cluster/flux-system/source.yaml': source(),
+    'cluster/flux-system/sync.yaml': flux('flux-system', { path: './cluster', patches: [] }),
+    'cluster/flux-system/kustomization.yaml': 'resources: [source.yaml, sync.yaml]',
+    'cluster/kustomization.yaml': 'resources: [flux-system]',
+  };
+  const { guards, found } = await guardsOf(base, {
+    'cluster/flux-system/source.yaml': including()['cluster/source.yaml'],
+    'cluster/kustomization.yaml': 'resources: [flux-system, ../shared]',
+  });
+  expect([guards, new Set(found)]).toEqual([[], new Set(['added other-repository'])]);
+});
+
+test('a claim that is deleted beside an included directory fails', async () => {
+  const edits = { 'app/kustomization.yaml': 'resources: [release.yaml, ../shared/base]' };
+  expect(await guardsOf({ ...FLUX, ...REFERRING }, edits)).toMatchObject({ guards: ['deletes-data'] });
+});

@@ -333,16 +333,11 @@ async function rewrite(kustomization: JsonObject, draft: Draft): Promise<JsonObj
   const { charts = [], others = [] } = Object.groupBy(configs('generators'), ({ kind }) =>
     kind === 'HelmChartInflationGenerator' ? 'charts' : 'others',
   );
-  const resources = await inOrder(scalarTextsAt(kustomization, 'resources'), async (url) =>
-    isRemote(url)
-      ? optional(
-          url,
-          () => ({ url }),
-          draft,
-          () => stageResource(url, draft),
-        )
-      : [await stageResource(url, draft)],
-  );
+  const resources = await inOrder(scalarTextsAt(kustomization, 'resources'), async (url) => {
+    const outside = isRemote(url) ? { url } : draft.checkout.includeAt?.(joinPaths(draft.directory, url));
+    const work = (): Promise<string> => stageResource(url, draft);
+    return outside ? optional(url, () => outside, draft, work) : [await work()];
+  });
   const inflated = await inOrder([...itemsAt(kustomization, 'helmCharts'), ...charts], (chart) =>
     stageChart(objectAt(chart), kustomization, draft),
   );

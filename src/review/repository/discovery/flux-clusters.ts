@@ -1,12 +1,15 @@
 /** The directories from which Flux starts. */
 
-import { leavesOf } from '#core/model/unresolved.ts';
+import { leavesOf, UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import { fieldAt, scalarTextAt } from '#core/object/value-at.ts';
 import { findKustomizationFile } from '#review/repository/builders/kustomization-file.ts';
+import { catchUnresolvable } from '#review/repository/errors.ts';
+import { parseAs } from '#review/repository/fields/declare.ts';
 import { type Checkout, isWithin, joinPaths } from '#review/repository/files/checkout.ts';
 import { mentionsFluxKustomization } from '#review/repository/files/text-search.ts';
 import { inArtifact } from '#review/repository/flux/artifact.ts';
 import { buildDirectory } from '#review/repository/flux/kustomization.ts';
+import { SourceFiles } from '#review/repository/flux/objects.ts';
 import { bootstrapRoot } from '#review/repository/flux/sources.ts';
 import { LOOKUP_KINDS, parseMap, type RenderedDocument } from '#review/repository/walk/documents.ts';
 import type { RenderOutput, Scope } from '#review/repository/walk/rendered-object.ts';
@@ -41,23 +44,34 @@ function withoutSubstitutedLater(
   return { ...output, documents: output.documents.filter(isKept) };
 }
 
-/** The `spec.ignore` of the bootstrap source, which the cluster's own directory declares. */
-function bootstrapIgnore({ documents }: RenderOutput, { workspace }: Scope): string {
+/** The cluster's own directory declares the bootstrap source. Undefined if that has the usual files. */
+function bootstrapFiles({ documents }: RenderOutput, { workspace }: Scope): SourceFiles | undefined {
   const source = documents
-    .filter(({ kind, text }) => kind === 'GitRepository' && text.includes('ignore:'))
+    .filter(({ kind, text }) => kind === 'GitRepository' && /ignore:|sparseCheckout:|include:/.test(text))
     .map(({ text, file = 'GitRepository' }) => parseMap(text, file, workspace))
     .find((one) => scalarTextAt(one, 'metadata', 'name') === 'flux-system');
-  return scalarTextAt(source, 'spec', 'ignore');
+  if (source === undefined) return undefined;
+  const files = parseAs(SourceFiles, fieldAt(source, 'spec'), 'GitRepository flux-system: spec');
+  // Only the Kustomization's own build of this directory has the variables.
+  return UNCERTAIN_TEXT.test(files.sparseCheckout.join()) ? { ...files, sparseCheckout: [] } : files;
 }
 
 async function buildCluster({ directory, root }: SyncPath, scope: Scope): Promise<RenderOutput> {
-  const build = (ignore: string): Promise<RenderOutput> => {
-    const within = inArtifact(scope, { root, ignore });
-    return buildDirectory(within.checkout.resolve('.', directory), within);
+  const build = async (path: string, files?: SourceFiles): Promise<RenderOutput> => {
+    const within = inArtifact(scope, { root, ...files });
+    return buildDirectory(within.checkout.resolve('.', path), within);
   };
-  const first = await build('');
-  const ignore = bootstrapIgnore(first, scope);
-  return withoutSubstitutedLater(directory, ignore === '' ? first : await build(ignore), scope);
+  const first = await build(directory).catch(async (error: unknown) => {
+    // The directory may need what the source includes. As in `flux bootstrap`, `flux-system` is then applied first.
+    const files = await catchUnresolvable(
+      async () => bootstrapFiles(await build(joinPaths(directory, 'flux-system')), scope),
+      () => undefined,
+    );
+    if (!files?.include.length) throw error;
+    return build(directory, files);
+  });
+  const files = bootstrapFiles(first, scope);
+  return withoutSubstitutedLater(directory, files ? await build(directory, files) : first, scope);
 }
 
 export function clusterEntry(path: SyncPath, checkout: Checkout): EntryPoint {

@@ -1,4 +1,5 @@
 import { isAbsolute, join, posix, relative, sep } from 'node:path';
+import type { JsonObject } from '#core/object/object.ts';
 import { decodeText } from '#core/text/decode-text.ts';
 import { buildFailed, RepositoryError } from '#review/repository/errors.ts';
 import type { Tree, TreeEntry } from '#source/files/tree.ts';
@@ -23,6 +24,8 @@ export interface Checkout {
   readonly bytes: (file: string) => Buffer;
   /** Empty if the file cannot be read. */
   readonly text: (file: string) => string;
+  /** Describes the other repository that a Flux source includes at or above this path. */
+  readonly includeAt?: (path: string) => JsonObject | undefined;
 }
 
 export function isWithin(directory: string, path: string): boolean {

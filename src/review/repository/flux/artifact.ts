@@ -5,15 +5,16 @@
 
 import { posix } from 'node:path';
 import ignore, { type Ignore } from 'ignore';
-import { buildFailed } from '#review/repository/errors.ts';
+import { UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
+import { buildFailed, Unresolvable } from '#review/repository/errors.ts';
 import { ancestors, type Checkout, isWithin, joinPaths } from '#review/repository/files/checkout.ts';
 import type { Scope } from '#review/repository/walk/rendered-object.ts';
+import { withIncludes } from './includes.ts';
+import type { SourceFiles } from './objects.ts';
 
-export interface ArtifactSource {
+export interface ArtifactSource extends Partial<SourceFiles> {
   /** The directory that the archive is made of. */
   readonly root?: string;
-  /** The source's `spec.ignore`. */
-  readonly ignore?: string;
 }
 
 const GIT_PATTERNS = ['.gitignore', '.gitmodules', '.gitattributes'];
@@ -43,21 +44,42 @@ function rulesIn(directory: string, text: string): readonly Rule[] {
   return rules;
 }
 
+/** Flux's Git library compares each file's name with the entries as prefixes, so `apps/wiki` also has `apps/wiki-2`. */
+function sparseTest(checkout: Checkout, source: ArtifactSource): (file: string) => boolean {
+  const { sparseCheckout = [], recurseSubmodules } = source;
+  for (const entry of sparseCheckout) {
+    if (UNCERTAIN_TEXT.test(entry))
+      throw new Unresolvable('unknown-variable', "the source's sparseCheckout has an unknown variable");
+    // Submodules are not part of the checkout.
+    if (!checkout.has(joinPaths('.', entry)) && !recurseSubmodules)
+      throw buildFailed(
+        `the source's sparseCheckout lists ${entry}, which does not exist; correct that list`,
+      );
+  }
+  const prefixes = sparseCheckout.map((entry) => entry.replace(/^\.\//, ''));
+  return (file) => prefixes.length === 0 || prefixes.some((prefix) => file.startsWith(prefix));
+}
+
 /** The rules of deeper `.sourceignore` files come later, and `spec.ignore` comes last. */
-function rulesOf(checkout: Checkout, root: string, own: string): readonly Rule[] {
+function rulesOf(
+  checkout: Checkout,
+  { root = '.', ignore: own = '' }: ArtifactSource,
+  isCheckedOut: (file: string) => boolean,
+): readonly Rule[] {
   const rules = checkout.directories
     .filter((directory) => isWithin(root, directory))
     .flatMap((directory) => {
       const file = joinPaths(directory, '.sourceignore');
-      return checkout.has(file) ? rulesIn(directory, checkout.text(file)) : [];
+      return checkout.has(file) && isCheckedOut(file) ? rulesIn(directory, checkout.text(file)) : [];
     })
     .concat(rulesIn(root, own));
   const defaults = rules.length > 0 ? GIT_PATTERNS : [...GIT_PATTERNS, ...DEFAULT_PATTERNS];
   return [...rulesIn(root, defaults.join('\n')), ...rules];
 }
 
-function openArtifact(checkout: Checkout, root: string, own: string): Checkout {
-  const rules = rulesOf(checkout, root, own);
+function openArtifact(checkout: Checkout, source: ArtifactSource): Checkout {
+  const isCheckedOut = sparseTest(checkout, source);
+  const rules = rulesOf(checkout, source, isCheckedOut);
   const kept = new Map([['.', true]]);
 
   /** The last match decides. Unlike Git, Flux can therefore include a path again whose directory is excluded. */
@@ -76,7 +98,7 @@ function openArtifact(checkout: Checkout, root: string, own: string): Checkout {
       () =>
         checkout.has(path) &&
         !checkout.isLink(path) &&
-        (!isIgnored(path) || checkout.children(path).some(has)),
+        ((isCheckedOut(path) && !isIgnored(path)) || checkout.children(path).some(has)),
     );
 
   function resolve(directory: string, reference: string): string {
@@ -89,7 +111,7 @@ function openArtifact(checkout: Checkout, root: string, own: string): Checkout {
       );
     const found = checkout.resolve(directory, reference);
     throw buildFailed(
-      `${found} is left out of the source by .sourceignore, spec.ignore or Flux's default exclusions`,
+      `${found} is left out of the source by .sourceignore, spec.ignore, spec.sparseCheckout or Flux's default exclusions`,
     );
   }
 
@@ -105,13 +127,12 @@ function openArtifact(checkout: Checkout, root: string, own: string): Checkout {
 const artifacts = new WeakMap<Checkout, Map<string, Checkout>>();
 
 /** The checkout as Flux's controllers see it. Its lists of all files and directories are still the repository's. */
-export function artifactView(
-  checkout: Checkout,
-  { root = '.', ignore: own = '' }: ArtifactSource = {},
-): Checkout {
+export function artifactView(checkout: Checkout, source: ArtifactSource = {}): Checkout {
+  const { root = '.', ignore: own = '', sparseCheckout = [], recurseSubmodules, include = [] } = source;
+  const id = JSON.stringify([root, own, sparseCheckout, recurseSubmodules, include]);
   return artifacts
     .getOrInsertComputed(checkout, () => new Map())
-    .getOrInsertComputed(`${root}\n${own}`, () => openArtifact(checkout, root, own));
+    .getOrInsertComputed(id, () => withIncludes(openArtifact(checkout, source), include));
 }
 
 export function inArtifact(scope: Scope, source?: ArtifactSource): Scope {

@@ -73,6 +73,15 @@ export const Source = fields({
   }),
 });
 
+/** The fields of a source that decide which files its archive has. */
+export const SourceFiles = fields({
+  ignore: text,
+  sparseCheckout: texts,
+  recurseSubmodules: flag,
+  include: list(fields({ repository: fields({ name: text }), fromPath: text, toPath: text })),
+});
+export type SourceFiles = z.output<typeof SourceFiles>;
+
 const Artifact = fields({
   name: text,
   copy: list(fields({ from: text, to: text, exclude: texts })),

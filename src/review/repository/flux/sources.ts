@@ -16,6 +16,7 @@ import {
   type Kustomization,
   type Reference,
   Source,
+  SourceFiles,
 } from './objects.ts';
 import type { Variable, VariableLookup } from './substitute.ts';
 
@@ -122,12 +123,12 @@ export async function sourcePath(
   const isPackaged = kind !== 'GitRepository' && name === 'flux-system';
   const root = isPackaged ? bootstrapRoot(given, object.document.file, scope.checkout) : '.';
   const path = joinPaths(root, given);
-  const ignore = scalarTextAt(source?.value, 'spec', 'ignore');
-  scope.content['source'] = pick(objectAt(source?.value, 'spec'), 'url', 'ref', 'bucketName');
+  const files = parseAs(SourceFiles, source?.value['spec'], `${referenceText(reference)}: spec`);
+  scope.content['source'] = pick(objectAt(source?.value, 'spec'), 'url', 'ref', 'bucketName', 'include');
   if (kind === 'GitRepository' && source !== undefined && name !== 'flux-system') {
     const { url, ref } = parseAs(Source, source.value['spec'], `${referenceText(reference)}: spec`);
     const other = await gitSource(url, ref.commit || ref.name || ref.semver || ref.tag || ref.branch, scope);
-    return pathInArtifact(path, other, { ignore });
+    return pathInArtifact(path, other, files);
   }
   const mustExist =
     kind === 'GitRepository' && name === 'flux-system' && (source !== undefined || !scope.identity.isTenant);
@@ -136,7 +137,7 @@ export async function sourcePath(
       'other-repository',
       `${referenceText(reference)} is not known to be this repository`,
     );
-  return pathInArtifact(path, scope, { root, ignore });
+  return pathInArtifact(path, scope, { root, ...files });
 }
 
 function externalSecretsFor({ namespace, name }: Reference, find: FindRendered): readonly RenderedObject[] {
