@@ -155,6 +155,21 @@ test("a Kopiur Maintenance object replaces its Repository's default schedule, an
   ]);
 });
 
+test.each([
+  ['no jitter', undefined, '2027-01-14T04:59:59Z'],
+  ['its own jitter', '10m', '2027-01-14T03:09:59Z'],
+  ['the jitter 0s', '0s', undefined],
+])(
+  "a Kopiur replication with %s has its repository's default only without its own (%s)",
+  async (_, jitter, until) => {
+    const repository = kopiur('Repository', { scheduleDefaults: { jitter: '2h' } });
+    const schedule = { cron: '0 3 * * *', jitter };
+    const replication = kopiur('RepositoryReplication', { sourceRef: { name: 'main' }, schedule });
+    const { json } = await runOnObjects(['next', '--count', '1'], [repository, replication], { now });
+    expect(json.schedules.map(({ slots }) => slots[0].until)).toEqual([until]);
+  },
+);
+
 test('timeline and explain include forecast-only kinds, but plan and run do not', async () => {
   const run = (...argv: string[]) =>
     runOnObjects(argv, [velero(DAILY), k8up({ backup: DAILY, check: LATER })], { now });

@@ -31,19 +31,23 @@ function maintenanceTiers(parent: string): ForecastRecord['expressions'] {
   }));
 }
 
-/** Adds each trigger's jitter, and the repository's default time zone. */
+/** Adds each trigger's jitter, and the repository's defaults for the jitter and the time zone. */
 function withTiming(schedule: ForecastSchedule, repository: KubeObject | undefined): ForecastSchedule {
-  const inherited = repository && readPath(repository, 'spec.scheduleDefaults.timezone');
+  const defaults = repository && readPath(repository, 'spec.scheduleDefaults');
+  const inherited = textMember(defaults, 'timezone');
+  // The repository's own check reports an invalid default.
+  const defaultSeconds = parseJitter(textMember(defaults, 'jitter') ?? '0');
   const findings = [...schedule.findings];
   const triggers = schedule.triggers.map(({ timing, ...trigger }) => {
     const path = [...timing.expressionPath.slice(0, -1), 'jitter'];
-    const jitter = readPath(schedule.object, path.join('.')) ?? '0';
-    const seconds = typeof jitter === 'string' ? parseJitter(jitter) : undefined;
-    if (seconds === undefined) {
+    const jitter = readPath(schedule.object, path.join('.')) ?? null;
+    const own = typeof jitter === 'string' ? parseJitter(jitter) : undefined;
+    const seconds = jitter === null ? defaultSeconds : own;
+    if (jitter !== null && own === undefined) {
       const what = `${path.join('.')} is not a duration`;
       findings.push({ code: 'InvalidField', severity: 'error', path, what, fix: 'use a value such as 30m' });
     }
-    const inherits = typeof inherited === 'string' && timing.zonePath === timing.expressionPath;
+    const inherits = inherited !== undefined && timing.zonePath === timing.expressionPath;
     return {
       ...trigger,
       timing: { ...timing, jitterSeconds: seconds ?? 0, zone: inherits ? inherited : timing.zone },
