@@ -93,6 +93,8 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     ['notifications: {type: mail}', /type/],
     ['notifications: {existingSecret: a, body: {text: b}}', /needs notifications.type: webhook/],
     ['config: {cronJob: on}', /cronJob/],
+    ['extraArgs: [--grace=120]', /--grace=120 in extraArgs has no unit/],
+    ['extraArgs: [--grace, "0.5", --health]', /--grace 0.5 in extraArgs has no unit/],
     ['config: {budgets: {maxCreate: 1}}', /maxCreate/],
     ['{config: {cronJob: off}, handover: [cronJob]}', /config.cronJob/],
   ])('rejects %s', (values, error) => expect(render(values, 'CronJob')).rejects.toThrow(error));
@@ -106,7 +108,7 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
       env,
       nodeSelector,
       resources,
-      extraArgs: ['--health'],
+      extraArgs: ['--health', '--grace=0', '--grace', '90 s', '--max-creates', '5'],
       podLabels: { a: 'b' },
     };
     const [{ spec }] = await render(stringify(values), 'CronJob');
