@@ -116,11 +116,13 @@ function loginsFrom(
 const isText = (item: Json): item is string => typeof item === 'string';
 
 /** The official Redis and Valkey images have no variable for the password, so workloads pass it as an option. */
+function passwordOption(container: Json): string | undefined {
+  const words = [...itemsAt(container, 'command'), ...itemsAt(container, 'args')].filter(isText);
+  return /--requirepass\s+["']?([^\s"']+)/.exec(words.join(' '))?.[1];
+}
+
 function optionLogin(server: PodContainer): WorkloadLogin | undefined {
-  const words = [...itemsAt(server.container, 'command'), ...itemsAt(server.container, 'args')].filter(
-    isText,
-  );
-  const word = /--requirepass\s+["']?([^\s"']+)/.exec(words.join(' '))?.[1];
+  const word = passwordOption(server.container);
   if (word === undefined) return undefined;
   const variable = /^\$[({]?(\w+)[)}]?$/.exec(word)?.[1];
   if (variable === undefined && word.includes('$')) return undefined;
@@ -183,9 +185,41 @@ export function workloadLogins(
 
 /** The passwords of database servers that are written in a workload itself. */
 export function literalPasswords(workload: KubeObject): readonly string[] {
-  const protocols = ['postgres', 'mysql', 'redis'] as const;
+  const protocols = ['postgres', 'mysql', 'redis', 'mongodb'] as const;
   const logins = protocols.flatMap((protocol) => workloadLogins(workload, protocol, true));
   return logins.flatMap(({ password }) => password).flatMap((one) => (one.kind === 'Text' ? one.text : []));
+}
+
+/** The variables whose values decide how a backup reaches a server. */
+const DECIDING_VARIABLES = new Set([
+  ...Object.values(VARIABLES).flatMap((all) =>
+    all.flatMap(({ passwords, users = [] }) => [...passwords, ...users]),
+  ),
+  ...Object.values(WITHOUT_PASSWORD).flatMap(Object.keys),
+  'PGVERSION',
+  'REPMGR_DATABASE',
+]);
+
+function decidesLogin(variable: Json): boolean {
+  const name = nameOf(variable).replace(/_FILE$/, '');
+  const isReference = /^\$\(\w+\)$/.test(textAt(variable, 'value') ?? '');
+  return isReference || DECIDING_VARIABLES.has(name) || /_ROOT_(PASSWORD|USER(NAME)?)$/.test(name);
+}
+
+/** Gives a copy of a workload without inputs those that its logins depend on. Their passwords must be masked. */
+export function withLoginInputs(blank: KubeObject, masked: KubeObject): KubeObject {
+  const copy = structuredClone(blank);
+  const originals = containersIn(masked);
+  for (const [index, { container }] of containersIn(copy).entries()) {
+    const original = originals[index]?.container ?? null;
+    const [variables, word] = [itemsAt(original, 'env'), passwordOption(original)];
+    const env = itemsAt(container, 'env').map((item, at) =>
+      decidesLogin(variables[at] ?? null) ? variables[at] : item,
+    );
+    const args = [...itemsAt(container, 'args'), `--requirepass ${word}`];
+    Object.assign(container ?? {}, env.length > 0 && { env }, word !== undefined && { args });
+  }
+  return copy;
 }
 
 /** The Secrets that the server's container imports as a whole. */

@@ -12,9 +12,10 @@ export const command = defineCommand({
 to --from to inspect the cluster offline, as it was at the time of the capture.
 
 Review the file before sharing it. Secret objects are never read. The values of variables and the words
-of commands in your CronJobs, Jobs and their pods are left out. Other values are masked if they look
-secret: keys, tokens, passwords in URLs, and fields or annotations with names such as password, token or
-secret. Everything else is included, such as names, labels, UIDs, images, addresses and messages.
+of commands in your CronJobs, Jobs, pods and backed-up applications are left out, except for a database's
+user. Other values are masked if they look secret: keys, tokens, passwords in URLs, and fields or
+annotations with names such as password, token or secret. Everything else is included, such as names,
+labels, UIDs, images, addresses and messages.
 
 With -n, the file has only that namespace, and the classes, strategies and repositories that it refers
 to. If one of its backups waits for budgets.maxRunningBackups, the file also has the backups in that

@@ -185,8 +185,8 @@ export interface RedactedCapture {
 export interface SecretRules {
   /** Finds the passwords that have neither the name nor the form of a secret. */
   readonly passwordsIn: (object: KubeObject) => readonly string[];
-  /** Whether the object's variables and commands are left out. */
-  readonly isUsersJob: (object: KubeObject) => boolean;
+  /** Leaves out the variables and commands of users' jobs and applications. */
+  readonly removeInputs: (object: KubeObject) => KubeObject;
 }
 
 /**
@@ -196,7 +196,7 @@ export interface SecretRules {
 export function toCaptureDocument(
   capture: Capture,
   owners: ReadonlySet<string>,
-  { passwordsIn, isUsersJob }: SecretRules,
+  { passwordsIn, removeInputs }: SecretRules,
 ): RedactedCapture {
   const { program, now, origin, config, findings, failedReads, found, labelled } = capture;
   const lists = dropUnrelatedEvents(capture.lists, owners);
@@ -204,7 +204,7 @@ export function toCaptureDocument(
     ...[...lists, ...labelled].flatMap(({ listing }) => objectsOf(listing)),
     ...found.flatMap(({ answer }) => (answer.state === 'found' ? [answer.object] : [])),
   ];
-  const redactor = newRedactor(objects, objects.flatMap(passwordsIn), isUsersJob);
+  const redactor = newRedactor(objects, objects.flatMap(passwordsIn), removeInputs);
   const redactAll = (diagnostics: readonly Diagnostic[]) => diagnostics.map(redactor.diagnostic);
   const document: CaptureDocument = {
     kind: CAPTURE_KIND,

@@ -3,7 +3,6 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject, Metadata } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
-import { withoutInputs } from './without-inputs.ts';
 
 /** Redacts secrets. Use one instance per capture, so that equal values stay equal. */
 export interface Redactor {
@@ -89,12 +88,12 @@ function wordPattern(passwords: readonly string[]): RegExp | undefined {
 /**
  * @param objects all captured objects; their names and references are not treated as secrets
  * @param passwords values that are masked wherever they appear, unless they are also a name
- * @param isUsersJob selects the objects whose variables and commands are left out
+ * @param removeInputs leaves out more of an object, after its secrets have been masked
  */
 export function newRedactor(
   objects: readonly KubeObject[],
   passwords: readonly string[] = [],
-  isUsersJob: (object: KubeObject) => boolean = () => false,
+  removeInputs: (object: KubeObject) => KubeObject = (object) => object,
 ): Redactor {
   const names = new Set<string>();
   for (const object of objects) collectNames(object, names, (member) => NAME_MEMBER.test(member));
@@ -106,10 +105,7 @@ export function newRedactor(
   });
   const text = (value: string): string => maskText(value, mask);
   return {
-    object(object) {
-      const redacted = redactObject(object, mask);
-      return isUsersJob(object) ? (withoutInputs(redacted as JsonObject) as KubeObject) : redacted;
-    },
+    object: (object) => removeInputs(redactObject(object, mask)),
     diagnostic: ({ what, why, fix, ...rest }) => ({
       ...rest,
       what: text(what),

@@ -1,6 +1,6 @@
 /**
- * Leaves out the inputs of users' jobs: the values of their variables and the words of their commands. Any of them can
- * be a secret, and a tick only copies them.
+ * Leaves out the inputs of containers: the values of their variables, the words of their commands, and the paths of
+ * their HTTP probes and hooks. Any of them can be a secret.
  */
 
 import { isObject } from '#core/object/canonical.ts';
@@ -27,7 +27,8 @@ function isInput(key: string, holder: JsonObject): boolean {
     ANNOTATED_COMMAND.test(key) ||
     key === 'args' ||
     key === 'command' ||
-    (key === 'value' && 'name' in holder)
+    (key === 'value' && 'name' in holder) ||
+    (key === 'path' && 'port' in holder)
   );
 }
 

@@ -20,26 +20,17 @@ import type { ChangeSet } from '#core/change/change-set.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
 import { typeId } from '#core/model/observed.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
-import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import type { JsonObject } from '#core/object/object.ts';
 import { plural } from '#core/text/plural.ts';
-import { startsTicks } from '#kubernetes/api/tick-cron-job.ts';
-import { MODE_LABEL } from '#kubernetes/pods/strategy-pod.ts';
 import { omit } from '#review/repository/fields/copies.ts';
 import { recordingStore } from '#store/recording-store.ts';
+import { inputRemover } from './inputs.ts';
 import { diagnosticsIn, type Extras, type Narrowing, narrowCapture } from './narrow.ts';
 
 export type CaptureResult = UseCaseResult<CaptureDocument>;
 
 const INEXACT =
   'this capture gives a different plan than its source, because a masked value or an omitted object affects the result';
-
-/** Decisions read the variables and commands of Minutehand's own ticks and backups. */
-function isUsersJob(object: KubeObject): boolean {
-  const { kind, metadata } = object;
-  const isPodOfJob = kind === 'Pod' && metadata.ownerReferences?.some((owner) => owner.kind === 'Job');
-  const isOwn = startsTicks(object) || metadata.labels?.[MODE_LABEL] !== undefined;
-  return (kind === 'CronJob' || kind === 'Job' || isPodOfJob === true) && !isOwn;
-}
 
 /** Values that are left out also shift the numbers of the masks. */
 function comparable(changeSet: ChangeSet): string {
@@ -128,7 +119,7 @@ export async function capture(call: Call): Promise<CaptureResult> {
     const serializeAndReplay: Serializer = async (one, expected) => {
       const redacted = toCaptureDocument(one, new Set(eventOwners.map(typeId)), {
         passwordsIn: literalPasswords,
-        isUsersJob,
+        removeInputs: inputRemover(one),
       });
       return { ...redacted, isExact: await replaysTo(ports, redacted.document, expected) };
     };

@@ -217,6 +217,7 @@ describe('secrets in a capture', () => {
         image: 'a:1',
         args: ['sqlcmd', '-P', 'canary2', 'https://status.example/api/push/canary3'],
         env: ['DB_PW', 'DB_PASSWORD', 'SMTP_KEY'].map((name) => ({ name, value: `canary-${name}` })),
+        livenessProbe: { httpGet: { port: 80, path: '/health?k=canary7' } },
         lifecycle: { preStop: { exec: { command: ['logout', 'canary4'] } } },
       },
     ],
