@@ -3,7 +3,7 @@ import { type Parameters, shippedFormat } from '#backups/storage/formats.ts';
 export type Engine = 'postgres' | 'redis' | 'mariadb' | 'mysql' | 'sqlite' | 'mongodb' | 'files';
 
 const WORDS: readonly (readonly [Engine, RegExp])[] = [
-  ['postgres', /postg|pgvecto|pgrouting|vchord|timescaledb|paradedb|spilo|citus/],
+  ['postgres', /postg(?!rest\b)|pgvecto|pgrouting|vchord|timescaledb|paradedb|spilo|citus/],
   ['redis', /redis|valkey/],
   ['mariadb', /mariadb/],
   ['mysql', /mysql/],

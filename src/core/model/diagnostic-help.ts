@@ -134,7 +134,8 @@ export const DIAGNOSTIC_HELP = {
   MissingReference: 'A schedule or a workload names an object or a key that the repository does not declare.',
   EncryptionRemoved:
     'The change removes the parameter `encryptionSecret` from the backups of a Plan, or sets `encryption` to `none`.',
-  MajorUpgrade: 'The change starts another major version of PostgreSQL on the same files.',
+  MajorUpgrade: 'The change starts another major version of PostgreSQL on the same claim.',
+  MovedDataDirectory: 'The change gives PostgreSQL another data directory, and leaves its files behind.',
   BackupsOff: 'The change turns off the backups and restores of an installation.',
   DataOverwritten: "The change adds or alters a RestoreJob, which replaces an application's data.",
   ObjectDeleted:

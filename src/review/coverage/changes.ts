@@ -3,7 +3,7 @@ import type { ObjectKey } from '#core/object/object.ts';
 import { listed } from '#core/text/plural.ts';
 import { spanText } from '#core/time/span-text.ts';
 import { DAY, HOUR } from '#core/time/units.ts';
-import { type BackupSchedule, type Coverage, type CoverageRow, isCertainBackup } from './coverage.ts';
+import { type BackupSchedule, type Coverage, type CoverageRow, idsOf, isCertainBackup } from './coverage.ts';
 import { describeBackups } from './judge.ts';
 
 /**
@@ -185,10 +185,6 @@ function replacementFinder(
       message: `it is mounted in place of ${former.key.name}, which had one; ${why}`,
     };
   };
-}
-
-function idsOf({ key, volume = '', claims }: CoverageRow): readonly string[] {
-  return [`${keyId(key)} ${volume}`, ...claims.map((name) => `${key.namespace}/${name}`)];
 }
 
 /**

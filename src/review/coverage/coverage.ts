@@ -1,5 +1,6 @@
 import type { BackupCaveat, BackupReference, KeepRule } from '#core/kind/backup-rules.ts';
 import type { Unresolved } from '#core/model/unresolved.ts';
+import { keyId } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Mistake } from '#review/references/absence.ts';
@@ -54,6 +55,8 @@ export interface CoverageRow extends CoverageReason {
   readonly mounts?: readonly string[] | undefined;
   /** The PersistentVolume or StorageClass that keeps the data if its claims are deleted. */
   readonly retainedBy?: ObjectKey | undefined;
+  /** It is not selected itself, but one of its backup schedules is. */
+  readonly isFollowed?: boolean;
   readonly state: CoverageState;
   readonly backups: readonly CoveringSchedule[];
   /** The running CronJobs that mount the data. Each may be a backup. */
@@ -111,7 +114,7 @@ export interface Coverage {
 
 /** A Plan, or the reason why there is none. */
 export interface Suggestion {
-  /** Empty if it is about the whole cluster. */
+  /** Empty if it is about the whole cluster, or if the input states no namespace. */
   readonly namespace: string;
   /** The cluster or overlay, in a repository that has several. */
   readonly target?: string | undefined;
@@ -126,6 +129,11 @@ export interface CoverageReport extends Omit<Coverage, 'schedules'> {
   readonly complete: boolean;
   /** Set with the option `suggest`. */
   readonly suggestions?: readonly Suggestion[] | undefined;
+}
+
+/** The row's own ID and those of its claims, by which the other side of a diff finds the same data. */
+export function idsOf({ key, volume = '', claims }: CoverageRow): readonly string[] {
+  return [`${keyId(key)} ${volume}`, ...claims.map((name) => `${key.namespace}/${name}`)];
 }
 
 export function isCertainBackup({ obstacle, doubt }: BackupCaveat): boolean {

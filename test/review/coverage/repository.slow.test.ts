@@ -17,6 +17,7 @@ import {
   release,
   scheduledBackup,
   secret,
+  serverPod,
   storageClass,
   velero,
   volsync,
@@ -413,4 +414,17 @@ test('a lost backup names the removed schedule, although an unrendered object ma
   expect(JSON.stringify(json.coverage)).toMatch(
     /ReplicationSource shop\/\S+ no longer backs it up, although Dragonfly shop\/cache was not rendered/,
   );
+});
+
+test('diff --repo finds a new PGDATA in a ConfigMap', async () => {
+  const container = { image: 'postgres:17', envFrom: [{ configMapRef: { name: 'env' } }] };
+  const server = deployment({}, serverPod('/var/lib/postgresql/data', container));
+  const withData = (data: object) => repository([server, { ...secret('env'), kind: 'ConfigMap', data }]);
+  const files = {
+    ...inDirectory('base', withData({ TZ: 'UTC' })),
+    ...inDirectory('head', withData({ PGDATA: '/var/lib/postgresql/data/new' })),
+  };
+  const flags = ['--repo', 'head', '--base', 'base', '--entry', 'cluster', '--fail-on', 'likely-mistake'];
+  const { json, code } = await run(files, 'diff', ...flags);
+  expect([code, json.broken]).toMatchObject([3, [{ code: 'MovedDataDirectory' }]]);
 });

@@ -7,7 +7,7 @@ import {
   unreadableDataErrors,
 } from '#app/health/next-run/coverage-objects.ts';
 import { EMPTY_TARGET } from '#app/session/load/repository.ts';
-import { isSelected } from '#app/session/load/select.ts';
+import { isSelected, namespaceOf } from '#app/session/load/select.ts';
 import { type ClusterStoreRef, connectCluster } from '#app/session/load/session.ts';
 import { diagnosticError } from '#app/session/result.ts';
 import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
@@ -30,8 +30,9 @@ import type { ComparedSide } from '#review/diff/compare/lookup.ts';
 import type { ScheduleDiff } from '#review/diff/diff.ts';
 import type { ObjectOutcome } from '#review/merge/outcomes.ts';
 import { unevaluatedIn } from '#review/repository/unrendered/unevaluated.ts';
+import { decideUnfiltered } from './decide-sides.ts';
 import { idOf } from './live-state.ts';
-import { majorUpgradeWarnings } from './major-upgrades.ts';
+import { postgresFileWarnings } from './postgres-files.ts';
 import type { TargetSides } from './repository-sides.ts';
 import type { DiffRequest } from './request.ts';
 import type { SideInput } from './side.ts';
@@ -138,6 +139,19 @@ function outcomesOf(
   return new Map([...merge.outcomes].filter(([, one]) => one.deletion?.by || !added.has(nameOf(one))));
 }
 
+/** With `-n` or `-l`, the selected schedules lead to their data, and all schedules count as its backups. */
+async function withOtherSchedules(
+  { reconciliation: selected }: ComparedSide,
+  input: ConfiguredSide,
+): Promise<Partial<CoverageInput>> {
+  const { reconciliation: all } = await decideUnfiltered(input);
+  return {
+    entries: new Map([...all.entries, ...selected.entries]),
+    schedules: [...all.changeSet.schedules, ...selected.changeSet.schedules],
+    follows: (schedule) => selected.entries.has(keyId(schedule)),
+  };
+}
+
 /** Finds the data and backups that a change deletes or makes unreadable, and the data that loses its backup. */
 export async function findCoverageChanges(
   all: readonly Sides[],
@@ -152,6 +166,12 @@ export async function findCoverageChanges(
       [base, head].map((side, index) => [side, inputs[index]?.request.read.settings]),
     ),
   );
+  const widened = new Map<ComparedSide, Partial<CoverageInput>>();
+  if (namespaceOf(request.options) !== undefined || request.options.selector !== undefined)
+    for (const { base, head, inputs } of all) {
+      widened.set(base, await withOtherSchedules(base, inputs[0]));
+      widened.set(head, await withOtherSchedules(head, inputs[1]));
+    }
   const rowsOf: RowReader = (side, objects, more) => ({
     objects,
     ...assessCoverage(
@@ -166,6 +186,7 @@ export async function findCoverageChanges(
         isLive: false,
         now,
         isSelected: (object) => isSelected(object, selection),
+        ...widened.get(side),
         ...more,
       },
       gapOf,
@@ -186,10 +207,17 @@ export async function findCoverageChanges(
   for (const sides of all) {
     const [base, head] = await rowsOfSides(sides);
     const { merge, target } = sides;
-    warnings.push(...majorUpgradeWarnings(base.objects, head.objects));
+    // A cluster's ConfigMaps are not read, and those of only one side would look like a change.
+    const [old, fresh] = (sides.inputs[0].source.kind !== 'cluster' && sides.targets) || [];
+    warnings.push(
+      ...postgresFileWarnings(
+        { ...base, manifests: old?.manifests },
+        { ...head, manifests: fresh?.manifests },
+      ),
+    );
     const deleted = deletedObjects({
       outcomes: outcomesOf(sides, all, head),
-      rows: base.rows,
+      rows: base.rows.filter(({ isFollowed }) => !isFollowed),
       isSchedule: (key) => sides.head.reconciliation.entries.has(keyId(key)),
       placeOf: (object) => merge?.placeOf(object),
     });

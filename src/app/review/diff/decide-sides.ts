@@ -1,7 +1,7 @@
 /** Decides a tick for the base and the head of `diff`. */
 
 import { judgeFinding } from '#app/health/next-run/reference-check.ts';
-import { isSelected, type Selection } from '#app/session/load/select.ts';
+import { isSelected, type Selection, selectionOf } from '#app/session/load/select.ts';
 import type { OpenedStore } from '#app/session/ports.ts';
 import { diagnosticError } from '#app/session/result.ts';
 import { decideTick, type Tick, unreachableDiagnostics, wholeChangeSet } from '#app/tick/tick.ts';
@@ -130,6 +130,13 @@ async function decide(
   } finally {
     await store.close();
   }
+}
+
+/** Decides the manifests without `-n` and `-l`, because a schedule that those leave out can still back up selected data. */
+export function decideUnfiltered(side: ConfiguredSide): Promise<Tick> {
+  const { input, request } = side;
+  const selection = { ...request.selection, ...selectionOf({}, request.read.config) };
+  return decide(input.objects, { ...side, request: { ...request, selection } }, undefined);
 }
 
 type DecidedSides = readonly [ComparedSide, ComparedSide, readonly [Tick, Tick]];

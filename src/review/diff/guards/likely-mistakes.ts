@@ -20,6 +20,7 @@ const MISTAKES: Readonly<Partial<Record<DiagnosticCode, true | ((warning: Diagno
   BrokenCommand: true,
   DuplicateVariable: true,
   MajorUpgrade: true,
+  MovedDataDirectory: true,
   // The class has no entry for the application.
   ReferentUnusable: ({ path }) => path?.join('.') === 'spec.applicationRef.kind',
   // A field that resembles no known one may come from a newer CRD.
