@@ -44,6 +44,19 @@ export function extensionNamed(name: string): Extension | undefined {
   return EXTENSIONS.find((one) => one.name === name.replace(/^postgis_.*/, 'postgis'));
 }
 
+/**
+ * Reads the name of an extension, or that of an image which adds one.
+ * @returns undefined for an extension that is not in the table
+ */
+export function declaredExtension(name: string): Extension | undefined {
+  return extensionNamed(name) ?? EXTENSIONS.find((one) => one.image.test(name));
+}
+
+/** The extension whose class must be chosen. The class of an earlier one in the table also has the later ones. */
+export function leadingExtension(some: readonly (Extension | undefined)[]): Extension | undefined {
+  return EXTENSIONS.find((one) => some.includes(one));
+}
+
 /** Whether the image is known to lack the extension. */
 export function lacksExtension(image: string, { name }: Extension): boolean {
   const own = extensionOf(image);

@@ -64,6 +64,18 @@ function reading() {
   return pod;
 }
 
+function cluster(spec: object) {
+  const own = database({});
+  return {
+    ...own,
+    spec: { ...own.spec, imageName: 'cloudnative-pg/postgresql:18-standard-trixie', ...spec },
+  };
+}
+const mounted = (...names: string[]) =>
+  cluster({ postgresql: { extensions: names.map((name) => ({ name })) } });
+const creating = (extensions: object[]) =>
+  manifest('postgresql.cnpg.io/v1', 'Database', 'a', { name: 'a', cluster: { name: 'pg' }, extensions });
+
 const FILES = 'files Deployment app data';
 
 test.each([
@@ -91,6 +103,31 @@ test.each([
   ['Valkey', [claim(), server('valkey/valkey:9', '/data')], 'valkey Deployment app'],
   ['MongoDB', [claim(), server('mongo:8', '/data/db')], 'mongodb Deployment app'],
   ['a CloudNativePG Cluster', [database({})], 'postgres Cluster pg'],
+  ['a Cluster that mounts pgvector', [mounted('pgaudit', 'pgvector')], 'pgvector Cluster pg'],
+  ['a Cluster that also mounts PostGIS', [mounted('pgvector', 'postgis')], 'postgis Cluster pg'],
+  [
+    'a Cluster whose Database has vector',
+    [cluster({}), creating([{ name: 'vector' }])],
+    'pgvector Cluster pg',
+  ],
+  [
+    'a Cluster whose Database drops it',
+    [cluster({}), creating([{ name: 'vector', ensure: 'absent' }, { name: 'pg_trgm' }])],
+    'postgres Cluster pg',
+  ],
+  [
+    'a Cluster whose first statement creates it',
+    [
+      cluster({
+        bootstrap: { initdb: { postInitApplicationSQL: ['CREATE EXTENSION IF NOT EXISTS "vector"'] } },
+      }),
+    ],
+    'pgvector Cluster pg',
+  ],
+  ['Alertmanager', [claim(), server('quay.io/prometheus/alertmanager:v0.28.1', '/alertmanager')], FILES],
+  ['PostgREST', [claim(), server('postgrest/postgrest:v13', '/files')], FILES],
+  ["a database's web client", [claim(), server('redis/redisinsight:2', '/data')], FILES],
+  ['an application with a mount at /data/db', [claim(), server('team/wiki:1', '/data/db')], FILES],
   [
     'an extension for which a class was added',
     [
@@ -159,6 +196,17 @@ test.each([
     "a private image with a server's directory",
     [claim(), server('team/db:1', '/var/lib/mysql')],
     /seems to be a database server/,
+  ],
+  ['Prometheus', [claim(), server('prom/prometheus:v3', '/prometheus')], /seems to be a database server/],
+  [
+    'a private image that runs mongod',
+    [claim(), server('team/db:1', '/data/db', { command: ['mongod'] })],
+    /seems to be a database server/,
+  ],
+  [
+    'a Cluster that mounts vchord',
+    [mounted('pgvector', 'vchord')],
+    /extension vchord.*\n# Fix: .*with an IMAGE that has/,
   ],
   [
     "a server's other claim",
@@ -261,6 +309,37 @@ test('the Plans have retention, tests and their own times, and the databases of 
   expect([minutes[1] - minutes[0], minutes[3] - minutes[2]]).toEqual([30, 30]);
   expect((await suggest([...WIKI, ...elsewhere], '-n', 'shop')).plans).toEqual(plans.slice(2));
 });
+
+test('an unknown extension image gets a note', async () => {
+  expect((await suggest([mounted('pg-ivm')])).text).toContain("The class's image may lack pg-ivm.");
+});
+
+test('100 Plans have 100 times, and each explanation appears once', async () => {
+  const objects = Array.from({ length: 50 }, (_, index) =>
+    WIKI.map((one) => named(one.metadata.name, one, `n${index}`)),
+  );
+  const { plans, text } = await suggest(objects.flat());
+  expect(new Set(plans.map(({ spec }) => spec.schedule.cron)).size).toBe(100);
+  expect(text.match(/backup-s3 is not in the manifests/g)).toHaveLength(50);
+  expect(text.match(/need it for the bucket's key/g)).toHaveLength(1);
+});
+
+test.each([
+  [undefined, [], undefined],
+  [undefined, ['-n', 'blog'], 'blog'],
+  ['default', [], 'default'],
+])(
+  'manifests with the namespace %s and the flags %j give a Plan in %s',
+  async (namespace, flags, expected) => {
+    const objects = [claim(), deployment()].map((one) => ({
+      ...one,
+      metadata: { ...one.metadata, namespace },
+    }));
+    const { plans, text } = await suggest(objects, ...flags);
+    expect(plans.map(({ metadata }) => metadata.namespace)).toEqual([expected]);
+    expect(text.includes('default')).toBe(expected === 'default');
+  },
+);
 
 test('a name that is too long or that another Plan has is replaced, and -o json has the same Plans', async () => {
   const long = 'a'.repeat(60);

@@ -53,8 +53,10 @@ import { WORKLOAD_TYPES } from '#review/coverage/inventory.ts';
 import { whyUnread } from '#review/coverage/links.ts';
 import { type GapMeter, longestGapFinder } from '#review/coverage/longest-gap.ts';
 import { unevaluatedIn } from '#review/repository/unrendered/unevaluated.ts';
+import type { RenderedObject } from '#review/repository/walk/rendered-object.ts';
 import { namespacesToAssess, widenToNamedJobs } from './one-namespace.ts';
-import { readSuggestions } from './suggest/read.ts';
+import { timetable } from './suggest/plans.ts';
+import { readSuggestions, type TargetFacts } from './suggest/read.ts';
 
 export type CoverageOptions = CommonOptions &
   Optional<{
@@ -65,7 +67,7 @@ export type CoverageOptions = CommonOptions &
 export interface CoverageResult extends UseCaseResult<CoverageDocument>, CoverageReport {}
 
 /** The objects of a rendered cluster or overlay, which are used instead of listing a store. */
-interface Rendered {
+interface Rendered extends TargetFacts {
   readonly objects: readonly SourcedObject[];
   readonly unresolved: readonly UnresolvedInput[];
   readonly gapOf: GapMeter;
@@ -199,7 +201,7 @@ async function assessSession(
   // For a rendered repository, omit input problems: the rows already show those that affect backups.
   const inputProblems = rendered ? [] : session.input.diagnostics;
   const suggestions = options.suggest
-    ? await readSuggestions(session, coverage.rows, input, manifests)
+    ? await readSuggestions(session, coverage.rows, input, manifests, rendered)
     : undefined;
   return toResult({ ...coverage, now, isLive, complete, suggestions }, [
     ...inputProblems,
@@ -209,6 +211,12 @@ async function assessSession(
     ...unreadableRecordNotes(runs),
     ...annotationWarnings(observed, session),
   ]);
+}
+
+/** A chart that neither Flux nor Argo CD installs is rendered for the namespace `default`. */
+function hasAssumedNamespace({ lacksNamespace, key, parent, document }: RenderedObject): boolean {
+  const isOfLoneChart = parent === undefined && /(^|\/)templates\//.test(document.file ?? '');
+  return lacksNamespace || (isOfLoneChart && key.namespace === 'default');
 }
 
 /** Assesses each cluster or overlay by itself, and lists them together. */
@@ -225,7 +233,7 @@ async function assessRepository(
   const [repository] = await renderRepositories(ports, source, { ...settings, collect }, options);
   const { targets = [], unreached = [], isOpenEnded = false } = repository ?? {};
   const now: Instant = resolveNow(ports, options);
-  const gapOf = longestGapFinder(now);
+  const shared = { gapOf: longestGapFinder(now), timetable: timetable() };
   const results: (readonly [string, CoverageResult])[] = [];
   for (const target of targets) {
     const store = { kind: 'directory', manifests: toSource(target, [], true) } as const;
@@ -233,7 +241,8 @@ async function assessRepository(
     const rendered = {
       objects: target.collected().map(fromCollected),
       unresolved: target.unresolved,
-      gapOf,
+      withoutNamespace: target.manifests.filter(hasAssumedNamespace).map(({ key }) => key),
+      ...shared,
     };
     results.push([
       target.name,

@@ -4,8 +4,16 @@ import type { Application } from '#backups/api/reference.ts';
 import { BACKUP_CLASS } from '#backups/api/resources.ts';
 import { dataVolumeOf } from '#backups/database/data-volume.ts';
 import { engineIn, isDataPath, type Protocol, protocolOf, STANDARD_PORTS } from '#backups/database/engine.ts';
-import { extensionClassName, extensionOf, extensionValues } from '#backups/database/extensions.ts';
+import {
+  declaredExtension,
+  extensionClassName,
+  extensionNamed,
+  extensionOf,
+  extensionValues,
+  leadingExtension,
+} from '#backups/database/extensions.ts';
 import { type ClaimMounts, mountedDirectory } from '#backups/database/file-mount.ts';
+import { createdExtensions, mountedExtensions } from '#backups/database/operators/cloudnative-pg.ts';
 import { listensOnStandardPort, serversOf } from '#backups/database/server.ts';
 import { classFor, parseImage, type ServerImage } from '#backups/database/server-image.ts';
 import { writersOf } from '#backups/files/claim.ts';
@@ -13,6 +21,7 @@ import { isUncertain } from '#core/kind/backup-rules.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';
+import { listed } from '#core/text/plural.ts';
 import { podsOf } from '#review/coverage/inventory.ts';
 import { type Choice, EXEMPT, RENDER, type Refusal, type SuggestInput } from './suggestion.ts';
 
@@ -25,6 +34,9 @@ const OTHER_SERVERS = new RegExp(
     'yugabyte|zookeeper',
   ].join('|')})([/-]|$)`,
 );
+/** Tools whose image is named after a server, or has the same publisher, such as `prometheus/alertmanager`. */
+const TOOLS =
+  /alertmanager|pushgateway|exporter|operator|express|insight|commander|dashboards|kibana|console|agent|backup|(^|-)(ui|admin|client)$/;
 /** The values of the label `app.kubernetes.io/component` with which charts mark the copies of a primary. */
 const REPLICA_COMPONENTS = ['read', 'replica', 'secondary', 'slave'];
 const PROTOCOLS = Object.keys(STANDARD_PORTS) as Protocol[];
@@ -37,30 +49,45 @@ export function applicationFor(object: KubeObject): Application {
 export function chooseForServer(
   object: KubeObject,
   server: ServerImage,
-  { inventory }: SuggestInput,
+  { inventory, databases }: SuggestInput,
 ): Choice | Refusal {
   const application = applicationFor(object);
-  const extension = server.engine === 'postgres' ? extensionOf(server.image) : undefined;
+  const ofImage = server.engine === 'postgres' ? extensionOf(server.image) : undefined;
+  const mounted = mountedExtensions(object);
+  const created = createdExtensions(object, databases).map(extensionNamed);
+  const extension = leadingExtension([ofImage, ...mounted.map(declaredExtension), ...created]);
   const className = extension ? extensionClassName(extension, application) : (classFor(server) ?? '');
+  const image =
+    mounted.map(declaredExtension).includes(extension) && extension !== ofImage ? undefined : server.image;
   if (extension && !extension.className && !inventory.find(BACKUP_CLASS, '', className))
     return {
       why: `its restore tests need the extension ${extension.name}, which no built-in class has`,
-      fix: `add ${extensionValues(className, server.image)} to the chart's values, and repeat this command`,
+      fix: `add ${extensionValues(className, server.isNameOnly ? undefined : image)} to the chart's values, and repeat this command`,
     };
   const lacksVersion = server.version === undefined && protocolOf(server.engine) !== 'mysql';
   const note = `${server.image} states no version. Add it in the annotation minutehand.dev/parameter.serverVersion.`;
-  return { application, className, notes: lacksVersion ? [note] : [] };
+  const unknown = mounted.filter((name) => !declaredExtension(name));
+  const lacking = `The class's image may lack ${listed(unknown)}. If a table needs that extension, add a class whose image has it (docs/backups/postgresql.md#extensions).`;
+  return {
+    application,
+    className,
+    notes: [...(lacksVersion ? [note] : []), ...(unknown.length > 0 ? [lacking] : [])],
+  };
 }
 
 const imageOf = ({ container }: ClaimMounts): string => textAt(container, 'image') ?? '';
 
 function looksLikeServer(writer: ClaimMounts): boolean {
   const { repository, name } = parseImage(imageOf(writer));
+  const isNamed = OTHER_SERVERS.test(repository) || protocolOf(engineIn(name)) !== 'other';
+  // MongoDB's directory does not name it, and other applications keep their files there too.
+  const isServersPath = (path: string): boolean =>
+    isDataPath(path, 'other') &&
+    (!path.startsWith('/data/db') || /\bmongod\b|MONGO(DB)?_INITDB/.test(JSON.stringify(writer.container)));
   return (
-    OTHER_SERVERS.test(repository) ||
-    protocolOf(engineIn(name)) !== 'other' ||
+    (isNamed && !TOOLS.test(name)) ||
     PROTOCOLS.some((protocol) => listensOnStandardPort(writer.container, protocol)) ||
-    writer.mounts.some((one) => isDataPath(textAt(one, 'mountPath') ?? '', 'other'))
+    writer.mounts.some((one) => isServersPath(textAt(one, 'mountPath') ?? ''))
   );
 }
 

@@ -10,6 +10,7 @@ import { BACKUP_CLASS, JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
 import { engineIn, engineOf } from '#backups/database/engine.ts';
 import { storageSecretOf } from '#backups/storage/bucket.ts';
 import { isFilesClass, type Parameters, SWITCH_TO_FILES } from '#backups/storage/formats.ts';
+import { keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { CLAIM } from '#core/object/resource.ts';
 import { forbiddenJobsProblem, forbidsJobsIn, schedulerFor } from '#health/next-run/scheduler.ts';
@@ -78,14 +79,24 @@ function encryptionNeed(parameters: Parameters): Need {
 }
 
 function absenceComment([kind, name, why]: Need, namespace: string, input: SuggestInput): string | [] {
-  const { state } = input.lookUp({ group: '', kind, namespace, name, isMetadataOnly: true });
+  const { state } = input.lookUp({
+    group: '',
+    kind,
+    namespace: namespace || 'default',
+    name,
+    isMetadataOnly: true,
+  });
   if (state === 'found') return [];
   const absence = input.inventory.isLive ? 'does not exist' : 'is not in the manifests';
-  return `${kind} ${namespace}/${name} ${state === 'missing' ? absence : 'could not be read'}. ${why}`;
+  return `${keyText({ group: '', kind, namespace, name })} ${state === 'missing' ? absence : 'could not be read'}. ${why}`;
 }
 
 function schedulerComments(plan: KubeObject, input: SuggestInput): readonly string[] {
   const { namespace } = plan.metadata;
+  if (namespace === undefined)
+    return [
+      "The input states no namespace for this data, so its Plans have none. Apply them in their application's namespace, and let ticks create Jobs there with the chart's value workloadNamespaces.",
+    ];
   const scheduler = schedulerFor(input.scheduler, plan);
   if (scheduler.isSelected?.(plan) === false)
     return [`Ticks ignore these Plans. Change the namespaces or the selector in their configuration.`];

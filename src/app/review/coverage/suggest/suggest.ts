@@ -15,12 +15,13 @@ import { backupSettings } from '#review/coverage/annotations.ts';
 import type { CoverageRow, Suggestion } from '#review/coverage/coverage.ts';
 import { describeBackups } from '#review/coverage/judge.ts';
 import { chooseForClaim, chooseForOperator } from './claim-choice.ts';
-import { freeName, planOf, timetable } from './plans.ts';
+import { freeName, planOf, type Timetable } from './plans.ts';
 import { classRefusal, clusterComments, namespaceComments } from './prerequisites.ts';
 import { type Choice, RENDER, type Refusal, type SuggestInput } from './suggestion.ts';
 import { writerFinder } from './writers.ts';
 
 interface Answer {
+  /** Empty if the input states none. */
   readonly namespace: string;
   /** Names the data. */
   readonly subject: string;
@@ -68,8 +69,16 @@ function chooseForRow(
   return { ...choice, notes: [`Its coverage is ${row.state}: ${row.message}.`, ...(choice.notes ?? [])] };
 }
 
-function subjectOf(key: ObjectKey, volume?: string): string {
-  return keyText(key) + (volume === undefined ? '' : `, volume ${volume}`);
+function subjectOf(key: ObjectKey, input: SuggestInput, volume?: string): Omit<Answer, 'outcome'> {
+  const namespace = input.lacksNamespace(key) ? '' : key.namespace;
+  return {
+    namespace,
+    subject: keyText({ ...key, namespace }) + (volume === undefined ? '' : `, volume ${volume}`),
+  };
+}
+
+function plansIn(namespace: string, { inventory }: SuggestInput): readonly KubeObject[] {
+  return inventory.list(PLAN, namespace || 'default');
 }
 
 /** In manifests, the databases of most operators have no claims yet, and so no row. */
@@ -93,20 +102,20 @@ function answersFor(rows: readonly CoverageRow[], input: SuggestInput): readonly
   const writersOf = writerFinder(input.workloads);
   const answers = [
     ...rows.filter(lacksBackup).map((row) => ({
-      namespace: row.key.namespace,
-      subject: subjectOf(row.key, row.volume),
+      ...subjectOf(row.key, input, row.volume),
       outcome: rowRefusal(row) ?? chooseForRow(row, writersOf, input),
     })),
     ...unlistedDatabases(input).map((object) => ({
-      namespace: object.metadata.namespace ?? '',
-      subject: subjectOf(keyOf(object)),
-      outcome: chooseForOperator(object, input),
+      ...subjectOf(keyOf(object), input),
+      outcome: isUncertain(keyText(keyOf(object)))
+        ? { why: 'its name has an unknown variable', fix: RENDER }
+        : chooseForOperator(object, input),
     })),
   ];
   return answers.flatMap((answer): Answer | [] => {
     const { namespace, outcome } = answer;
     if ('why' in outcome) return answer;
-    if (hasPlan(outcome, input.inventory.list(PLAN, namespace))) return [];
+    if (hasPlan(outcome, plansIn(namespace, input))) return [];
     return { ...answer, outcome: classRefusal(outcome, input) ?? outcome };
   });
 }
@@ -119,13 +128,16 @@ function choicesIn(answers: readonly Answer[]): readonly (Choice & Pick<Answer, 
 }
 
 /** Lists the suggestions by namespace: what it lacks, its databases, its files, and the data that gets no Plan. */
-export function suggestPlans(rows: readonly CoverageRow[], input: SuggestInput): readonly Suggestion[] {
+export function suggestPlans(
+  rows: readonly CoverageRow[],
+  input: SuggestInput,
+  minutesOf: Timetable,
+): readonly Suggestion[] {
   const answers = answersFor(rows, input).toSorted((a, b) => compareText(a.namespace, b.namespace));
-  const minutesOf = timetable();
   const byNamespace = [...Map.groupBy(answers, ({ namespace }) => namespace)].flatMap(([namespace, own]) => {
     const choices = choicesIn(own);
     const minutes = minutesOf(namespace, choices);
-    const names = new Set(input.inventory.list(PLAN, namespace).map(({ metadata }) => metadata.name));
+    const names = new Set(plansIn(namespace, input).map(({ metadata }) => metadata.name));
     const plans = choices.map((choice, index) => {
       const name = freeName(choice, names);
       names.add(name);

@@ -1,7 +1,7 @@
 import type { Application } from '#backups/api/reference.ts';
 import type { Inventory } from '#core/kind/backup-rules.ts';
 import type { Live } from '#core/kind/driver.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { Scheduler } from '#health/next-run/scheduler.ts';
 import type { UnrenderedInput } from '#review/coverage/unrendered.ts';
 
@@ -19,6 +19,10 @@ export interface SuggestInput {
   readonly charts: readonly UnrenderedInput[];
   /** The workloads, the CronJobs and the objects of database operators. On a cluster, also the pods. */
   readonly workloads: readonly KubeObject[];
+  /** CloudNativePG's Database objects. */
+  readonly databases: readonly KubeObject[];
+  /** Whether the object is in the namespace `default` only because the input states none. */
+  readonly lacksNamespace: (key: ObjectKey) => boolean;
   /** Why some workloads of a namespace may be missing. */
   readonly whyIncomplete: (namespace: string) => string | undefined;
   readonly lookUp: Live['object'];

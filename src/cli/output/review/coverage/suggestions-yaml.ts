@@ -12,15 +12,46 @@ function commentsOf(lines: readonly string[]): string {
   return lines.map((line) => `# ${escapeText(maskText(line, newMask()))}\n`).join('');
 }
 
-function suggestionYaml({ target, comments, plan }: Suggestion): string {
-  const head = commentsOf([...(target === undefined ? [] : [`In ${target}:`]), ...comments]);
-  return plan ? `---\n${head}${toYaml(plan)}` : head;
+function headingOf(suggestions: readonly Suggestion[]): readonly string[] {
+  const targets = new Set(suggestions.flatMap(({ target }) => target ?? []));
+  return targets.size === 0 ? [] : [`In ${[...targets].join(', ')}:`];
+}
+
+/** Each note stands alone, but the reason for a missing Plan and its fix belong together. */
+function notesOf({ comments }: Suggestion): readonly (readonly string[])[] {
+  return comments.at(-1)?.startsWith('Fix: ') ? [comments] : comments.map((line) => [line]);
+}
+
+/** A note appears once, with all targets that have it. A note about another object does not repeat an explanation. */
+function suggestionBlocks(suggestions: readonly Suggestion[]): readonly string[] {
+  const all = suggestions.flatMap((one) =>
+    one.plan ? [] : notesOf(one).map((note) => ({ ...one, id: note.join() })),
+  );
+  const unprinted = Map.groupBy(all, ({ id }) => id);
+  const explained = new Set<string>();
+  const withoutRepeats = (line: string): string => {
+    const [fact, ...reasons] = line.split(/(?<=\.) (?=[A-Z])/);
+    return [fact, ...reasons.filter((one) => !explained.has(one) && explained.add(one))].join(' ');
+  };
+  return suggestions.flatMap((one) => {
+    if (one.plan) return `---\n${commentsOf([...headingOf([one]), ...one.comments])}${toYaml(one.plan)}`;
+    const fresh = notesOf(one).flatMap((note) => {
+      const sharing = unprinted.get(note.join());
+      unprinted.delete(note.join());
+      return sharing
+        ? { heading: headingOf(sharing), lines: note.length > 1 ? note : note.map(withoutRepeats) }
+        : [];
+    });
+    return [...Map.groupBy(fresh, ({ heading }) => heading.join()).values()].map((notes) =>
+      commentsOf([...(notes[0]?.heading ?? []), ...notes.flatMap(({ lines }) => lines)]),
+    );
+  });
 }
 
 /** Takes the first Backups of the suggested Plans, and of no other namespace if they are all in one. */
 function firstBackupsCommand(namespaces: ReadonlySet<string>): string {
   const selector = Object.entries(SUGGESTED_LABELS).map((label) => label.join('='));
-  const scope = namespaces.size === 1 ? ['-n', ...namespaces] : ['-A'];
+  const scope = namespaces.size === 1 && !namespaces.has('') ? ['-n', ...namespaces] : ['-A'];
   return [
     shell`minutehand run plans -l ${selector.join(',')}`,
     ...scope.map((word) => shell`${word}`),
@@ -38,5 +69,5 @@ export function suggestionsYaml({ suggestions = [], rows, complete }: CoverageRe
       ? [`The times are in UTC. To take the first Backups: ${firstBackupsCommand(namespaces)}`]
       : []),
   ];
-  return [...suggestions.map(suggestionYaml), commentsOf(closing)].filter(Boolean).join('\n');
+  return [...suggestionBlocks(suggestions), commentsOf(closing)].filter(Boolean).join('\n');
 }
