@@ -20,6 +20,7 @@ const NOT_FAST = files('{cluster,system/browser,system/pull-request}/**/*').unio
 
 /** These take seconds each, because they sweep over inputs, render output or run many commands. */
 const SWEEPS = files(
+  'app/backups/restore/{stop-and-start,whole-application}',
   'backups/data-loss/{file-histories,queue-years,renamed-histories,wiped-year}',
   'backups/driver/{loss-alerts,waiting-commands,job/pod-surroundings,job/sqlite-mount,job/work-volume}',
   'core/mask/mask',

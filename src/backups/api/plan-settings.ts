@@ -9,6 +9,7 @@ import { type GfsRule, keepsNothing } from '#core/run/gfs.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { readTime } from '#core/time/written-time.ts';
 import { intendedName } from './annotations.ts';
+import { readWriters, STOP_ANNOTATION } from './stop-annotation.ts';
 
 export const PLAN_KIND_ID = 'backup-plan';
 
@@ -95,6 +96,7 @@ const SETTINGS = {
   deadline: { annotation: 'minutehand.dev/starting-deadline-seconds', example: 3600, read: readCount },
   verify: { annotation: 'minutehand.dev/verify', example: 'each', read: readVerifySchedule },
   verifyCheck: { annotation: 'minutehand.dev/verify-check', example: 'select true', read: String },
+  stop: { annotation: STOP_ANNOTATION, example: 'deployment/web', read: readWriters },
   acceptSize: {
     annotation: 'minutehand.dev/accept-size',
     example: '2026-11-29T03:00:00Z',
@@ -177,7 +179,7 @@ export function planSettings(
     findings.push(
       ...keyFindings(plan, findings, PLAN_ANNOTATIONS).map((one) => ({ ...one, why: NO_CLEANUP })),
     );
-  const { suspend, dst, deadline, concurrencyPolicy, verify, verifyCheck, acceptSize, ...cleanup } =
+  const { suspend, dst, deadline, concurrencyPolicy, verify, verifyCheck, acceptSize, stop, ...cleanup } =
     values as Values;
   return {
     suspend,
@@ -187,6 +189,7 @@ export function planSettings(
     verify,
     verifyCheck,
     acceptSize,
+    stop,
     ...(findings.length === 0 && cleanup),
     findings,
     isInvalid,

@@ -49,7 +49,8 @@ function fileMountIn(containers: readonly ClaimMounts[], path: string): FileMoun
   return all.length > 0 ? 'elsewhere' : 'none';
 }
 
-function volumesOfClaim({ metadata, spec }: KubeObject, claim: string): readonly string[] {
+/** The names under which a workload mounts a claim. */
+export function volumesOfClaim({ metadata, spec }: KubeObject, claim: string): readonly string[] {
   const named = itemsAt(spec, 'template', 'spec', 'volumes')
     .filter((one) => textAt(one, 'persistentVolumeClaim', 'claimName') === claim)
     .map((one) => textMember(one, 'name') ?? '');

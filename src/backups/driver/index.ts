@@ -40,7 +40,7 @@ import { podsOf } from './job/pod-reports.ts';
 import { lookups, plansNeededInFull } from './lookups.ts';
 import { BACKUP_ORDER, orderOf, RESTORE_ORDER } from './order/order.ts';
 import { needsJobPods, planRunning } from './order/running.ts';
-import { applicationReference, type OrderEvaluation, planStart } from './order/start.ts';
+import { type OrderEvaluation, planStart, startReads } from './order/start.ts';
 import { targetReads } from './order/target-reads.ts';
 import { holderReads } from './queue/holders.ts';
 import { limitStarts } from './queue/limit.ts';
@@ -73,7 +73,7 @@ function wants(input: DriverInput): Wants {
   const backups = backupReads(input);
   return {
     templates: (live) => backups.needsTemplates(live) || starts.length > 0,
-    objects: starts.map(applicationReference),
+    objects: starts.flatMap(startReads),
     labelled: [
       ...backups.first,
       ...holderReads(input),

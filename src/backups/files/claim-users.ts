@@ -1,8 +1,9 @@
 /** Finds the pods that use a claim. A restore under one of them would lose what it writes afterwards, without an error. */
 
+import { replicasOf, stopAdvice } from '#backups/stop/workload.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { itemsAt, memberAt, textAt, textMember } from '#core/object/value-at.ts';
+import { itemsAt, textAt, textMember } from '#core/object/value-at.ts';
 import { listed } from '#core/text/plural.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import { MODE_LABEL } from '#kubernetes/pods/strategy-pod.ts';
@@ -19,12 +20,21 @@ export function mountsClaim({ spec }: KubeObject, claim: string): boolean {
   return itemsAt(spec, 'volumes').some((one) => textAt(one, 'persistentVolumeClaim', 'claimName') === claim);
 }
 
-/** The command that sets the replicas of a workload. */
-function scaleCommand({ kind, metadata: { name, namespace = '' } }: KubeObject, replicas: number): string {
-  return shell`kubectl scale ${kind.toLowerCase()}/${name} -n ${namespace} --replicas=${String(replicas)}`;
+/** Why files cannot be restored to the claim of a workload that has replicas, and how to change that. */
+export function whyRunning(application: KubeObject): string | undefined {
+  if (replicasOf(application) === 0) return undefined;
+  const subject = `${application.kind} ${application.metadata.name}`;
+  return `${subject} must not run while its files are restored; ${stopAdvice(application)}`;
 }
 
-const replicasOf = ({ spec }: KubeObject): number => Number(memberAt(spec, 'replicas') ?? 1);
+/** Names the pods that hold up a restore to their claim. Undefined if there are none. */
+export function mountedText(claim: string, pods: readonly KubeObject[]): string | undefined {
+  const [first] = pods;
+  if (first === undefined) return undefined;
+  const names = pods.map(({ metadata }) => metadata.name);
+  const wait = shell`kubectl wait --for=delete pod/${first.metadata.name} -n ${first.metadata.namespace} --timeout=5m`;
+  return `the claim ${claim} is still mounted by the ${names.length === 1 ? 'pod' : 'pods'} ${listed(names, 5)}; stop what still runs, and wait with ${wait}`;
+}
 
 /**
  * Why files cannot be restored to a claim now, and how to change that.
@@ -35,14 +45,6 @@ export function whyInUse(
   claim: string,
   pods: readonly KubeObject[],
 ): string | undefined {
-  const replicas = replicasOf(application);
-  const subject = `${application.kind} ${application.metadata.name}`;
-  if (replicas > 0)
-    return `${subject} must not run while its files are restored; stop it with ${scaleCommand(application, 0)}, and after the restore, start it with ${scaleCommand(application, replicas)}`;
-  const names = otherLivePods(pods)
-    .filter((pod) => mountsClaim(pod, claim))
-    .map(({ metadata }) => metadata.name);
-  if (names.length === 0) return undefined;
-  const wait = shell`kubectl wait --for=delete pod/${names[0] ?? ''} -n ${application.metadata.namespace ?? ''} --timeout=5m`;
-  return `the claim ${claim} is still mounted by the ${names.length === 1 ? 'pod' : 'pods'} ${listed(names, 5)}; stop what still runs, and wait with ${wait}`;
+  const users = otherLivePods(pods).filter((pod) => mountsClaim(pod, claim));
+  return whyRunning(application) ?? mountedText(claim, users);
 }

@@ -13,17 +13,20 @@ export interface PasswordScope {
   readonly hasOtherSecret: boolean;
 }
 
+/** @param ownServices those that are known to lead to the target's own server */
 export function passwordScope(
-  { backup, plan }: { readonly backup: KubeObject; readonly plan: KubeObject | undefined },
+  { backup, plan }: { readonly backup: KubeObject; readonly plan?: KubeObject | undefined },
   target: Application,
   overrides: Parameters,
+  ownServices: readonly string[] = [],
 ): PasswordScope {
   const isOfPlan = plan !== undefined && sameValue(target, applicationIn(plan));
   const usual = isOfPlan ? annotatedParameters(plan) : recordedParameters(backup);
   const isChanged = (name: string): boolean => name in overrides && overrides[name] !== usual[name];
   const isOwn = isOfPlan || sameValue(target, applicationIn(backup));
+  const hasOtherServer = isChanged('service') && !ownServices.includes(overrides['service'] ?? '');
   return {
-    isOwnApplication: isOwn && !isChanged('service') && !isChanged('port'),
+    isOwnApplication: isOwn && !hasOtherServer && !isChanged('port'),
     hasOtherSecret: isChanged('secret'),
   };
 }

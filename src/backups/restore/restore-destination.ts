@@ -18,6 +18,8 @@ interface RestoreRequest {
   /** Those of them that the RestoreJob sets. */
   readonly overrides: Parameters;
   readonly isOtherTarget: boolean;
+  /** The target has replaced the Backup's application, so it may have taken over its claim. */
+  readonly isSuccessor?: boolean | undefined;
 }
 
 /** The restore would overwrite something that the user has not named. */
@@ -53,6 +55,7 @@ function fileConflict({
   parameters,
   overrides,
   isOtherTarget,
+  isSuccessor,
 }: RestoreRequest): DestinationConflict | undefined {
   const recorded = recordedParameters(backup);
   if (!recorded['dataClaim'] || overrides['path'] !== undefined) return undefined;
@@ -64,7 +67,7 @@ function fileConflict({
   if (isSamePath && (isOfTarget || overrides['dataClaim'] !== undefined)) return undefined;
   if (isSamePath && isSameClaim) {
     const message = `The restore has another target, but would overwrite the original, ${fileText(recorded)}. Name the target's file with --parameter dataClaim=CLAIM --parameter path=PATH.`;
-    return isOtherTarget ? { message } : undefined;
+    return isOtherTarget && !isSuccessor ? { message } : undefined;
   }
   const claim = isSameClaim ? '' : shell`--parameter dataClaim=${recorded['dataClaim']} `;
   const original = claim + shell`--parameter path=${from}`;
@@ -118,10 +121,13 @@ export function plannedDestination(
   plan: KubeObject | undefined,
   overrides: Parameters,
   isOtherTarget: boolean,
-  location: Parameters = {},
+  {
+    location,
+    isSuccessor,
+  }: { readonly location?: Parameters | undefined; readonly isSuccessor?: boolean } = {},
 ): RestoreDestination {
   const current = plan && isOfSameApplication(plan, backup) ? annotatedParameters(plan) : {};
   const ofPlan = isOtherTarget ? { dataClaim: '', path: '', databases: '' } : current;
   const parameters = { ...recordedParameters(backup), ...ofPlan, ...overrides, ...location };
-  return restoreDestination({ backup, parameters, overrides, isOtherTarget });
+  return restoreDestination({ backup, parameters, overrides, isOtherTarget, isSuccessor });
 }

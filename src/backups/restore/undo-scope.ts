@@ -10,7 +10,7 @@ import type { RestorePoint } from './restore-point.ts';
 
 const LOCATION = [...CONNECTION_PARAMETERS, 'serverVersion', 'dataClaim', 'path', 'runAsUser', 'exclude'];
 /** The other parameters of a restore describe its Backup, and would be wrong for the undo Backup. */
-const ABOUT_TARGET = [...LOCATION, 'capacity', 'eraseFirst'];
+const ABOUT_TARGET = [...LOCATION, 'capacity', 'eraseFirst', 'antiAffinity'];
 
 function only(names: readonly string[], parameters: Parameters): Parameters {
   return Object.fromEntries(Object.entries(parameters).filter(([name]) => names.includes(name)));

@@ -43,7 +43,9 @@ export function backupsInUse(referents: Referents, namespace: string): ReadonlyS
   return new Set([
     ...restores.objects.map(backupNameOf),
     ...backups.objects.map(({ metadata }) => metadata.name),
-    ...backups.objects.flatMap(({ metadata }) => metadata.annotations?.[CHOSEN_BACKUP_ANNOTATION] ?? []),
+    ...[...backups.objects, ...restores.objects].flatMap(
+      ({ metadata }) => metadata.annotations?.[CHOSEN_BACKUP_ANNOTATION]?.split(',') ?? [],
+    ),
   ]);
 }
 

@@ -19,7 +19,8 @@ import { callOf, toDate, withDefaultState } from '#cli/args/options.ts';
 import { readPastTime } from '#cli/args/times.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
-import { restorePreviewText, restoreResultText } from '#cli/output/backups/restore-text.ts';
+import { restoreResultText } from '#cli/output/backups/restore-result.ts';
+import { restorePreviewText } from '#cli/output/backups/restore-text.ts';
 import { presentResult, printPreview } from '#cli/output/present.ts';
 import { printNotice } from '#cli/output/stderr.ts';
 import { plural } from '#core/text/plural.ts';
@@ -63,12 +64,15 @@ export const command = defineCommand({
 lost, have failed their test, or were taken after a failed restore or in a rebuilt cluster before any
 restore. For backup/NAME, it takes that Backup.
 
-The command shows what it chose and what it overwrites, and asks before it creates the RestoreJobs.
-A tick starts them. Keep the application's writers stopped until the restore has succeeded. While the
-command waits, it starts extra ticks, if you may create Jobs in Minutehand's namespace.
+The command shows what it chose, what it overwrites and what it stops, and asks before it acts. It
+scales to zero the workload whose files it restores, and those that a Plan names in the annotation
+minutehand.dev/stop. It then waits until the restore has ended, whatever --wait says, and starts them
+again. Pause Flux or Argo CD first. While the command waits, it starts extra ticks, if you may create
+Jobs in Minutehand's namespace.
 
+Plans with the same application, or that stop the same workload, are restored together or not at all.
 If a choice is doubtful, such as after a collapse in size, the command lists the candidates and
-restores nothing. Add one of them as backup/NAME, also together with --lost or --all.
+restores only the other applications. Add one candidate as backup/NAME, also with --lost or --all.
 
 On a cluster, the target's Plan first takes an undo Backup, and the command prints how to restore it.
 The command waits for that backup as long as --wait says, or else for an hour, and skips an
@@ -91,7 +95,7 @@ To restore into another namespace, first run minutehand import backups -n NEW --
   },
   exitCodes: {
     1: 'nothing was created: a choice is doubtful, the restore was not confirmed, or no Plan can be restored',
-    3: 'some Plans cannot be restored, or with --wait a restore did not succeed in time',
+    3: 'some Plans cannot be restored, an awaited restore did not succeed in time, or a workload stays stopped',
   },
   flags: FLAGS,
   positional: { kind: 'array', minimum: 0, parameter },
@@ -106,11 +110,12 @@ To restore into another namespace, first run minutehand import backups -n NEW --
       backupFirst: backupFirstOf(flags),
       parameters: Object.fromEntries(flags.parameter ?? []),
       despiteRunning: flags['despite-running'],
+      stopWorkloads: true,
       waitSeconds: flags.wait,
     });
     const restoring = restoreMany(call, subjectsOf(flags, args), reviewerOf(io, flags));
     return presentResult(io, flags, restoring, ({ document }) =>
-      restoreResultText(document().restores, flags, target),
+      restoreResultText(document(), flags, target),
     );
   },
 });
@@ -139,7 +144,9 @@ function reviewerOf(io: Io, flags: Flags): Reviewer {
     offerBackup:
       ask && (() => ask('Back up the current data first, so that you can undo the restore?', true)),
     show(rows, cluster) {
-      printPreview(io, flags, cluster, (style) => restorePreviewText(rows, style));
+      printPreview(io, flags, cluster, (style) =>
+        restorePreviewText(rows, style, flags.lost && !flags['without-undo']),
+      );
     },
     async approve(count) {
       if (yes || (await io.confirm?.(`Overwrite the data of ${plural(count, 'application')}?`))) return true;

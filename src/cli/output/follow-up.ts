@@ -18,18 +18,14 @@ function givenFlags(names: readonly (typeof NAMED)[number][], flags: CommonFlags
   });
 }
 
+/** Builds a suggested kubectl command for the same cluster. */
+export function kubectlCommand(words: readonly string[], flags: CommonFlags): string {
+  return ['kubectl', ...words, ...givenFlags(CLUSTER_FLAGS, flags)].map(shellWord).join(' ');
+}
+
 /** Ctrl-C ends only the wait. */
 export function cancelRestoreText(namespace: string, name: string, flags: CommonFlags): string {
-  const words = [
-    'kubectl',
-    'delete',
-    'restorejob',
-    name,
-    '-n',
-    namespace,
-    ...givenFlags(CLUSTER_FLAGS, flags),
-  ];
-  return `To cancel it: ${words.map(shellWord).join(' ')}`;
+  return `To cancel it: ${kubectlCommand(['delete', 'restorejob', name, '-n', namespace], flags)}`;
 }
 
 /** Builds a suggested command that reads the same store. */

@@ -84,6 +84,7 @@ export const DIAGNOSTIC_HELP = {
   CannotStart: 'The next run of a schedule cannot start.',
   TemplateFails: 'A strategy template is invalid or fails to render.',
   RestoreHeld: 'A RestoreJob may have run before and waits for confirmation.',
+  WorkloadStopped: 'The command restore has stopped a workload, and has not started it again.',
   RestoreUnsupported:
     "Cozystack's controller fails the RestoreJobs of the Job driver, unless an admission policy stops it.",
   RetentionBlocked: 'The data of an expired Backup could not be deleted, so the Backup remains.',

@@ -327,6 +327,49 @@ test("a restore repels the application's pods, but not its database, which the s
   expect(job.spec.activeDeadlineSeconds).toBe(14400);
 });
 
+const OF_SERVER = { ownerReferences: [{ kind: 'StatefulSet', name: 'db', controller: true }] };
+const OF_WIKI = { ownerReferences: [{ kind: 'ReplicaSet', name: 'wiki-1f', controller: true }] };
+
+test.each([
+  ['a pending pod of its own', { 'pod-template-hash': '1f', mesh: 'on' }, OF_WIKI, undefined],
+  [
+    'a database with an injected label',
+    { mesh: 'on', 'statefulset.kubernetes.io/pod-name': 'db-0' },
+    OF_SERVER,
+    ['statefulset.kubernetes.io/pod-name'],
+  ],
+])('with %s, a restore still repels every pod of the application', (_, labels, owner, keys) => {
+  const other = podWith('other', { app: 'wiki', ...labels }, [], 'Pending');
+  const { pod } = restore({ pods: [{ ...other, metadata: { ...other.metadata, ...owner } }] });
+  const [{ labelSelector }] = pod.affinity.podAntiAffinity[REQUIRED];
+  expect(labelSelector.matchExpressions?.map(({ key }) => key)).toEqual(keys);
+});
+
+test.each([
+  ['high', undefined, 'high'],
+  ['high', 'low', 'high'],
+  [undefined, 'low', undefined],
+])(
+  "with the priority %s in the application and %s in the class, a restore has %s, and a backup the class's",
+  (own, priorityClassName, expected) => {
+    const ofClass = { ...FILES, 'minutehand.dev/job': JSON.stringify({ pod: { priorityClassName } }) };
+    const given = { ofClass, pod: { priorityClassName: own } };
+    expect([restore(given).pod.priorityClassName, backUp(given).pod.priorityClassName]).toEqual([
+      expected,
+      priorityClassName,
+    ]);
+  },
+);
+
+test.each([
+  ['node', 'kubernetes.io/hostname'],
+  ['none', undefined],
+  ['zone', 'failed: the parameter antiAffinity is "zone", but must be cluster, node or none'],
+])('a restore with antiAffinity=%s has %s', (antiAffinity, expected) => {
+  const { pod, text } = restore({}, FILES, {}, { options: { parameters: { antiAffinity } } });
+  expect(pod ? pod.affinity.podAntiAffinity?.[REQUIRED][0].topologyKey : text).toBe(expected);
+});
+
 const WAITED = {
   phase: 'Pending',
   conditions: [{ type: 'Ready', status: 'False', reason: 'ApplicationRunning' }],
@@ -337,6 +380,14 @@ test.each<[string, Given, RegExp, object?]>([
     'replicas',
     { spec: { replicas: 2 } },
     /^pending: .*kubectl scale deployment\/wiki -n shop --replicas=0.*--replicas=2$/,
+  ],
+  [
+    'replicas whose claims a stop would delete',
+    {
+      kind: 'StatefulSet',
+      spec: { replicas: 2, persistentVolumeClaimRetentionPolicy: { whenScaled: 'Delete' } },
+    },
+    /^pending: (?!.*kubectl).*whenScaled to Retain$/,
   ],
   [
     'a pod on the claim',

@@ -1,10 +1,11 @@
-/** Cancels restores with the real Job controller and garbage collector. The test stands in for the kubelet. */
+/** Cancels restores, and stops their writers, with the real controllers and garbage collector. The test stands in for the kubelet. */
 import { beforeAll, expect, test } from 'vitest';
 import { BACKUP_JOB, PARAMETER_PREFIX, RESTORE_JOB } from '#backups/api/resources.ts';
+import { DEPLOYMENT } from '#core/object/resource.ts';
 import { POD } from '#kubernetes/api/resources.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
-import { mustRequest, patchStatus, read } from '#test/cluster/world/api.ts';
+import { mustRequest, namesOf, patchMetadata, patchStatus, read } from '#test/cluster/world/api.ts';
 import { installSite, SERVER_OPTIONS, type Site } from './site.ts';
 
 const apiVersion = 'backups.cozystack.io/v1alpha1';
@@ -23,17 +24,51 @@ const setPod = (name: string, phase: string, state: object) =>
   );
 const endPod = (name: string) => setPod(name, 'Failed', { terminated: { exitCode: 143, message: PUT_BACK } });
 
-/** Returns the name of the pod. Only a pod on a node gets its grace period. */
-async function startRestore(restore: string): Promise<string> {
-  await site.minutehand(`restore backup/old --yes --without-undo --name ${restore}`);
-  await tick();
-  const name = await until('the pod exists', async () =>
-    (await site.list(POD)).map(({ metadata }) => metadata.name).find((one) => one.startsWith(restore)),
-  );
-  await mustRequest(site.server, 'POST', `/api/v1/namespaces/shop/pods/${name}/binding`, {
+/** Only a pod on a node gets its grace period. */
+const bind = (name: string) =>
+  mustRequest(site.server, 'POST', `/api/v1/namespaces/shop/pods/${name}/binding`, {
     metadata: { name },
     target: { name: 'node' },
   });
+
+const podNamed = (start: string) =>
+  until(`a pod ${start} exists`, async () =>
+    namesOf(await site.list(POD)).find((one) => one.startsWith(start)),
+  );
+
+/** Gives the database a Plan, which names the Deployment `web` as its writer. */
+async function addWriter(): Promise<void> {
+  const labels = { app: 'web' };
+  const securityContext = {
+    runAsNonRoot: true,
+    allowPrivilegeEscalation: false,
+    capabilities: { drop: ['ALL'] },
+    seccompProfile: { type: 'RuntimeDefault' },
+  };
+  const template = {
+    metadata: { labels },
+    spec: { containers: [{ name: 'web', image: 'web', securityContext }] },
+  };
+  await site.kubectl('create -f -', {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'web' },
+    spec: { replicas: 2, selector: { matchLabels: labels }, template },
+  });
+  await site.kubectl('create -f -', {
+    apiVersion,
+    kind: 'Plan',
+    metadata: { name: 'orders', annotations: { 'minutehand.dev/stop': 'deployment/web' } },
+    spec: { applicationRef, backupClassName: 'postgres-s3', schedule: { cron: '0 0 29 2 *' } },
+  });
+}
+
+/** Returns the name of the pod. */
+async function startRestore(restore: string): Promise<string> {
+  await site.minutehand(`restore backup/old --yes --without-undo --name ${restore}`);
+  await tick();
+  const name = await podNamed(restore);
+  await bind(name);
   await setPod(name, 'Running', { running: {} });
   return name;
 }
@@ -44,7 +79,12 @@ describeOnServer(
     beforeAll(async () => {
       site = await installSite(await sharedServer(), { secrets: {} });
       await site.kubectl('delete plans --all');
-      await site.server.controllerManager(['job-controller', 'garbage-collector-controller']);
+      await site.server.controllerManager([
+        'job-controller',
+        'garbage-collector-controller',
+        'deployment-controller',
+        'replicaset-controller',
+      ]);
       await site.kubectl('create -f -', {
         apiVersion,
         kind: 'Backup',
@@ -54,6 +94,7 @@ describeOnServer(
         },
         spec: {
           applicationRef,
+          planRef: { name: 'orders' },
           strategyRef: {
             apiGroup: 'jobdriver.backups.cozystack.io',
             kind: 'JobBackupStrategy',
@@ -116,6 +157,55 @@ describeOnServer(
         await site.kubectl(`delete backupjob ${name}`);
       },
     );
+
+    test('restore waits for the pods of a stopped writer, gives way to Flux, and starts the writer after a second attempt', async () => {
+      await addWriter();
+      const replicas = async () => (await get(DEPLOYMENT, 'web')).spec.replicas;
+      const restore = (name: string) => site.run(`restore backup/old --yes --without-undo --name ${name}`);
+      const exists = async (name: string) => namesOf(await site.list(RESTORE_JOB)).includes(name);
+      const writer = await podNamed('web');
+      await bind(writer);
+
+      const first = restore('first');
+      await until('the writer terminates', async () => (await get(POD, writer)).metadata.deletionTimestamp);
+      expect((await site.run('status')).stderr).toContain(
+        'kubectl scale deployment/web -n shop --replicas=2',
+      );
+      expect(await exists('first')).toBe(false);
+      await site.kubectl(`delete pod ${writer} --force`);
+      await until('the RestoreJob exists', async () => (await exists('first')) || undefined);
+      await tick();
+      await podNamed('first');
+      await site.kubectl(
+        'patch deployment web --field-manager=kustomize-controller -p {"spec":{"replicas":3}}',
+      );
+      expect(await first).toMatchObject({
+        code: 3,
+        stdout: expect.stringMatching(/unchanged.*scaled up by Flux/),
+      });
+      expect([await exists('first'), await replicas()]).toEqual([false, 3]);
+
+      const second = restore('second');
+      await until('the RestoreJob exists', async () => (await exists('second')) || undefined);
+      const { metadata } = await get(DEPLOYMENT, 'web');
+      await tick();
+      await setPod(await podNamed('second'), 'Succeeded', {
+        terminated: { exitCode: 0, message: 'outcome: restored\n' },
+      });
+      await site.kubectl('wait --for=condition=Complete --timeout=60s job/second-restore');
+      await tick();
+      expect([(await second).code, await replicas()]).toEqual([0, 3]);
+
+      // After a closed terminal and kubectl scale, the record is left, but says nothing about the user's own stop.
+      const { labels, annotations } = metadata;
+      await patchMetadata(
+        site.server,
+        { type: DEPLOYMENT, namespace: 'shop', name: 'web' },
+        { labels, annotations },
+      );
+      await site.kubectl('scale deployment/web --replicas=0');
+      expect((await site.run('status')).stderr).not.toContain('has stopped');
+    });
   },
   { ...SERVER_OPTIONS, also: ['kube-controller-manager'] },
 );

@@ -231,6 +231,8 @@ with tarfile.open(sys.argv[1], 'w:gz') as archive: ${entries}`;
     const killed = await steps.restore(dump, claim, { disturbance: { ...killAt(5), calls: 'renameSync' } });
     expect(killed.outcome).toBe('partly-changed');
     expect(await steps.backUp(claim)).toMatchObject(saying(/killed while it swapped/));
+    const whileRunning = { env: { IS_UNDO_BACKUP: 'true', IS_APPLICATION_RUNNING: 'true' } };
+    expect(await steps.backUp(claim, whileRunning)).toMatchObject(saying(/killed while it swapped/));
     const undo = await steps.backUp(claim, { env: { IS_UNDO_BACKUP: 'true' } });
     expect(await (await restoredElsewhere(undo.dump)).state()).toEqual(old);
   });

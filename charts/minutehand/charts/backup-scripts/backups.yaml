@@ -1383,6 +1383,7 @@ strategies:
       - serverVersion
       - database
       - eraseFirst
+      - antiAffinity
       - runAsUser
       - discardExcluded
     artifact:
@@ -1846,6 +1847,7 @@ strategies:
       - serverVersion
       - database
       - eraseFirst
+      - antiAffinity
       - runAsUser
       - discardExcluded
     artifact:

@@ -4,7 +4,6 @@ import { awaitObjects } from '#app/health/status/wait.ts';
 import { lookUp, objectsIn } from '#app/session/load/list.ts';
 import type { Session } from '#app/session/load/session.ts';
 import { notice, rejected } from '#app/session/result.ts';
-import { CHOSEN_BACKUP_ANNOTATION } from '#backups/api/annotations.ts';
 import { resolveBackupClass } from '#backups/api/backup-class.ts';
 import { orderPhase } from '#backups/api/order-phase.ts';
 import {
@@ -23,17 +22,17 @@ import { undoName } from '#backups/restore/undo-backup.ts';
 import { locationParameters, undoScope, unselectedDatabases } from '#backups/restore/undo-scope.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { sameValue } from '#core/object/canonical.ts';
-import { compareText, keyOf } from '#core/object/key.ts';
+import { compareText, keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { textAt, textMember } from '#core/object/value-at.ts';
 import { runAnnotations } from '#core/run/marks.ts';
 import { listed } from '#core/text/plural.ts';
-import type { Instant } from '#core/time/instant.ts';
+import { type Instant, instant } from '#core/time/instant.ts';
 import { HOUR } from '#core/time/units.ts';
 import type { Undo } from './document.ts';
-import type { RestoreOptions, RestoreRequest } from './request.ts';
+import { chosenAnnotation, type RestoreOptions, type RestoreRequest } from './request.ts';
 
 const DEFAULT_WAIT_SECONDS = HOUR;
 
@@ -42,18 +41,20 @@ function isOfTarget(object: KubeObject, { backup, target }: RestoreRequest): boo
   return namespace === backup.key.namespace && !deletionTimestamp && sameValue(applicationIn(object), target);
 }
 
-/** The Backup's Plan if it is of the target, or else all Plans of the target. Returns the reason if they are unknown. */
+/** The Backup's Plan if it is of the target, or else the Plan of the target's claim, or else all Plans of the target. Returns the reason if they are unknown. */
 async function plansOfTarget(
   { store }: Session,
   request: RestoreRequest,
 ): Promise<readonly KubeObject[] | string> {
-  const { backup } = request;
+  const { backup, files } = request;
   const listing = await store.list(PLAN, { namespaces: [backup.key.namespace] });
   if (listing.state === 'unreadable') return `plans could not be read: ${listing.reason}`;
   const plans = objectsIn(listing)
     .filter((one) => isOfTarget(one, request))
     .sort((a, b) => compareText(a.metadata.name, b.metadata.name));
-  const own = plans.find(({ metadata }) => metadata.name === backup.plan);
+  const hasClaim = (plan: KubeObject): boolean =>
+    files !== undefined && annotatedParameters(plan)['dataClaim'] === files.claim;
+  const own = plans.find(({ metadata }) => metadata.name === backup.plan) ?? plans.find(hasClaim);
   return own ? [own] : plans;
 }
 
@@ -87,7 +88,7 @@ export async function backsUpByDefault(
 
 /** Without its Plan, a Backup is restored to the place that it has recorded. */
 function parametersOf(
-  { backup, location }: RestoreRequest,
+  { backup, files }: RestoreRequest,
   plan: KubeObject,
   overrides: Parameters = {},
 ): Parameters {
@@ -96,8 +97,19 @@ function parametersOf(
   return {
     ...(usesRecord && locationParameters(recordedParameters(backup.object))),
     ...overrides,
-    ...(!isOwnPlan && location),
+    ...(!isOwnPlan && files?.location),
   };
+}
+
+const LAST_UNDO_TIMES = new WeakMap<Session['store'], Map<string, Instant>>();
+
+/** The time in the name of an undo Backup. One command can take several with one Plan. */
+function nextUndoTime({ store, now }: Session, plan: KubeObject): Instant {
+  const times = LAST_UNDO_TIMES.getOrInsertComputed(store, () => new Map());
+  const id = keyId(keyOf(plan));
+  const time = instant(Math.max(now, (times.get(id) ?? 0) + 1));
+  times.set(id, time);
+  return time;
 }
 
 function undoJob(
@@ -105,6 +117,7 @@ function undoJob(
   { backup, target }: RestoreRequest,
   parameters: Parameters,
   now: Instant,
+  chosen: readonly RestoreRequest[],
 ): KubeObject {
   const { name } = plan.metadata;
   return {
@@ -116,7 +129,7 @@ function undoJob(
       annotations: {
         ...runAnnotations(plan, undefined),
         ...parameterAnnotations(locationParameters(parameters)),
-        [CHOSEN_BACKUP_ANNOTATION]: backup.key.name,
+        ...chosenAnnotation(chosen),
       },
       // The Plan does not control it, so that its result neither raises nor ends an alert.
       ownerReferences: [{ ...controllerReference(plan), controller: false }],
@@ -138,24 +151,19 @@ function beforeRestore(phase: string): string {
 function awaitBackupJobs(
   session: Session,
   jobs: readonly KubeObject[],
-  { waitSeconds }: RestoreOptions,
+  waitSeconds: number | undefined,
 ): Promise<readonly KubeObject[]> {
   const options = { ...session.options, waitSeconds: waitSeconds || DEFAULT_WAIT_SECONDS };
-  return awaitObjects(
-    { ...session, options },
-    BACKUP_JOB,
-    jobs,
-    options.waitSeconds,
-    isOpenOrder,
-    beforeRestore,
-  );
+  return awaitObjects({ ...session, options }, BACKUP_JOB, jobs, options.waitSeconds, isOpenOrder, {
+    reword: beforeRestore,
+  });
 }
 
-/** A slot may have come during the undo Backup, and its backup would block the restore. */
-async function awaitOtherBackups(
+/** A slot may have come during an earlier step, and its backup would block the next one. */
+export async function awaitOtherBackups(
   session: Session,
   request: RestoreRequest,
-  options: RestoreOptions,
+  waitSeconds: number | undefined,
 ): Promise<void> {
   const listing = await session.store.list(BACKUP_JOB, {
     namespaces: [request.backup.key.namespace],
@@ -164,7 +172,7 @@ async function awaitOtherBackups(
   const others = objectsIn(listing).filter(
     (one) => isOfTarget(one, request) && !isQueueReason(readyReasonOf(one)),
   );
-  await awaitBackupJobs(session, others, options);
+  if (others.length > 0) await awaitBackupJobs(session, others, waitSeconds);
 }
 
 /** Throws unless the BackupJob has left a Ready Backup. */
@@ -240,22 +248,22 @@ export async function backUpTarget(
   request: RestoreRequest,
   plan: KubeObject,
   options: RestoreOptions,
+  chosen: readonly RestoreRequest[] = [request],
 ): Promise<{ undo: Undo; backup?: RestorePoint }> {
-  const { store, now } = session;
+  const { store } = session;
   const parameters = parametersOf(request, plan, options.parameters);
-  const created = undoJob(plan, request, parameters, now);
+  const created = undoJob(plan, request, parameters, nextUndoTime(session, plan), chosen);
   const written = options.dryRun === 'client' ? undefined : await store.create(BACKUP_JOB, created);
   if (written?.ok === false) throw rejected(`the BackupJob was not created: ${written.failure.message}`);
   if (options.dryRun !== undefined) return { undo: { state: 'planned' } };
 
-  const [job = created] = await awaitBackupJobs(session, [created], options);
+  const [job = created] = await awaitBackupJobs(session, [created], options.waitSeconds);
   if (isOpenOrder(job)) return { undo: { state: 'unfinished', backup: job.metadata.name } };
   const isEmpty = readyReasonOf(job) === NO_DATABASE;
   // Its failed Job would otherwise stay for days, and raise the cluster's own alerts.
   if (isEmpty) await store.delete(BACKUP_JOB, keyOf(job), preconditionOf(job));
   if (isEmpty) await assertNothingIsOverlooked(session, request, plan, parameters);
   const backup = isEmpty ? undefined : await backupOf(session, job);
-  if (!options.despiteRunning) await awaitOtherBackups(session, request, options);
   if (backup === undefined) return { undo: { state: 'not-needed' } };
   return { undo: describeUndo(session, request.backup, backup, parameters), backup };
 }

@@ -1,6 +1,6 @@
 /** Checks the claim that a restore of files would overwrite, before its undo Backup is taken. */
 
-import { lookUp, objectsIn } from '#app/session/load/list.ts';
+import { hasGaps, lookUp, objectsIn } from '#app/session/load/list.ts';
 import type { Session } from '#app/session/load/session.ts';
 import { MinutehandError, notice } from '#app/session/result.ts';
 import { resolveBackupClass } from '#backups/api/backup-class.ts';
@@ -8,26 +8,39 @@ import { annotatedParameters, type Parameters, recordedParameters } from '#backu
 import { isOfSameApplication } from '#backups/api/plan-backups.ts';
 import { type Application, applicationIn } from '#backups/api/reference.ts';
 import { BACKUP_CLASS } from '#backups/api/resources.ts';
+import {
+  antiAffinityOf,
+  antiAffinityProblem,
+  isOfOneNode,
+  namesItsNode,
+} from '#backups/files/anti-affinity.ts';
 import { filesProblem, withFilesLocation } from '#backups/files/claim.ts';
-import { whyInUse } from '#backups/files/claim-users.ts';
+import { withTargetClaim } from '#backups/files/target-claim.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import { asFilesBackup, shippedFormat } from '#backups/storage/formats.ts';
+import type { LiveObject } from '#core/kind/driver.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { CLAIM } from '#core/object/resource.ts';
 import { textMember } from '#core/object/value-at.ts';
-import { POD } from '#kubernetes/api/resources.ts';
 
-interface FilesRequest {
+export interface FilesRequest {
   readonly backup: RestorePoint;
   readonly plan: KubeObject | undefined;
   readonly target: Application;
   readonly overrides: Parameters;
+  /** The Backup's own application, if the target is another one. */
+  readonly original: LiveObject | undefined;
 }
 
-/** The application is running, or its claim is not clear. */
+/** The application cannot be stopped, or its claim is not clear. */
 export class FilesNotReady extends MinutehandError {}
 
-async function isRestoredAsFiles(session: Session, { backup, plan }: FilesRequest): Promise<boolean> {
+export async function isRestoredAsFiles(
+  session: Session,
+  backup: RestorePoint,
+  plan: KubeObject | undefined,
+): Promise<boolean> {
   const recorded = recordedParameters(backup.object);
   if (!recorded['dump']) return shippedFormat(recorded, 'restore') === 'files';
   const name = textMember(plan?.spec, 'backupClassName') ?? 'files';
@@ -44,27 +57,62 @@ function statedParameters({ backup, plan, target, overrides }: FilesRequest): Pa
   return { ...(hasPlan ? annotatedParameters(plan) : recordedParameters(backup.object)), ...overrides };
 }
 
-/**
- * Throws if the application is running. Returns the parameters that aim an undo Backup at what the restore replaces,
- * whatever the target's own Plan selects. Undefined for another class, or if the application is unknown.
- */
+/** The claim that a restore of files overwrites. */
+export interface FilesTarget {
+  readonly application: KubeObject;
+  readonly claim: string;
+  /** The parameters that aim an undo Backup at what the restore replaces, whatever the target's own Plan selects. */
+  readonly location: Parameters;
+  readonly antiAffinity: string;
+  /** The scheduler starts no pod of the application during the restore. */
+  readonly isGuarded: boolean;
+  /** If the cluster rejects the usual anti-affinity, that of one node is enough for the claim. */
+  readonly mayGuardOneNode: boolean;
+}
+
+/** Manifests need not declare a claim, and a StatefulSet's is in none. */
+async function readClaims(
+  { store, origin }: Session,
+  namespace: string,
+): Promise<readonly KubeObject[] | undefined> {
+  const listing =
+    origin === 'cluster' ? await store.listLabelled({ type: CLAIM, namespace, labels: {} }) : undefined;
+  return listing?.state === 'read' && !hasGaps(listing) ? objectsIn(listing) : undefined;
+}
+
+/** Throws if the claim is not clear, or does not exist. Undefined if the application is unknown. */
 export async function checkFilesTarget(
   session: Session,
   request: FilesRequest,
-): Promise<Parameters | undefined> {
-  if (!(await isRestoredAsFiles(session, request))) return undefined;
+): Promise<FilesTarget | undefined> {
   const { store, origin, options, notices } = session;
-  const { apiGroup: group, kind, name } = request.target;
-  const { namespace } = request.backup.key;
-  const found = await store.find({ group, kind, namespace, name });
+  const { backup, plan, target, original } = request;
+  const { namespace } = backup.key;
+  const found = await store.find({ group: target.apiGroup, kind: target.kind, namespace, name: target.name });
   if (found.state !== 'found') return undefined;
-  const parameters = withFilesLocation(statedParameters(request), found.object);
+  const application = found.object;
+  const stated = statedParameters(request);
+  const chosen = sameValue(target, applicationIn(backup.object))
+    ? stated
+    : withTargetClaim(stated, application, { backup: backup.object, plan }, original);
+  const parameters = withFilesLocation(typeof chosen === 'string' ? stated : chosen, application);
   const { dataClaim = '', path = '.', exclude = '' } = parameters;
-  const pods = objectsIn(await store.listLabelled({ type: POD, namespace, labels: {} }));
-  const problem = filesProblem(parameters, found.object) ?? whyInUse(found.object, dataClaim, pods);
-  // A RestoreJob that is written to Git waits for the application to stop.
+  const claims = await readClaims(session, namespace);
+  const problem =
+    typeof chosen === 'string'
+      ? chosen
+      : (filesProblem(parameters, application, claims) ?? antiAffinityProblem(parameters));
   if (problem !== undefined && origin === 'cluster' && options.dryRun === undefined)
     throw new FilesNotReady('Rejected', problem);
   if (problem !== undefined) notices.push(notice(problem, 'warning'));
-  return { dataClaim, path, exclude };
+  const antiAffinity = antiAffinityOf(parameters);
+  const claim = claims?.find(({ metadata }) => metadata.name === dataClaim);
+  return {
+    application,
+    claim: dataClaim,
+    location: { dataClaim, path, exclude },
+    antiAffinity,
+    isGuarded: antiAffinity === 'cluster' && !namesItsNode(application),
+    mayGuardOneNode: antiAffinity === 'cluster' && isOfOneNode(claim),
+  };
 }

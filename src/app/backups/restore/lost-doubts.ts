@@ -20,6 +20,8 @@ export interface Doubt {
   readonly message: string;
   /** The application to restore into, if it is not the Backup's. */
   readonly target?: Application;
+  /** The current data is probably complete, so the other parts of the application need not wait for the choice. */
+  readonly hasSurvived?: boolean;
 }
 
 function keepAdvice({ takenAt }: RestorePoint, condition = ''): string {
@@ -89,7 +91,11 @@ export function survivalDoubt(chosen: RestorePoint, undo: RestorePoint | undefin
   // The annotation lets retention delete the only Backup with the rows.
   const condition = verdict === 'shrunk' ? 'if that is intended, and you want ' : '';
   const sign = `its undo Backup ${undo.key.name} ${evidence}`;
-  return { backup: chosen, message: `${CONCLUSIONS[verdict]}: ${sign}${keepAdvice(chosen, condition)}` };
+  return {
+    backup: chosen,
+    message: `${CONCLUSIONS[verdict]}: ${sign}${keepAdvice(chosen, condition)}`,
+    hasSurvived: verdict === 'survived',
+  };
 }
 
 /** A choice between an imported Backup and a later one of this cluster concerns only its own application. */
@@ -98,7 +104,9 @@ export function ownBackupDoubt([imported, own, ...others]: readonly JudgedBackup
   const { backup } = imported;
   if (!isRecovered(backup) || isRecovered(own.backup) || own.backup.imported) return undefined;
   const sign = `Backup ${own.backup.key.name} ${own.reason}`;
-  return { backup, message: `${CONCLUSIONS.unknown}: ${sign}${keepAdvice(backup)}` };
+  const hasSurvived = survivalOf(backup, own.backup).verdict === 'survived';
+  const conclusion = hasSurvived ? CONCLUSIONS.survived : CONCLUSIONS.unknown;
+  return { backup, message: `${conclusion}: ${sign}${keepAdvice(backup)}`, hasSurvived };
 }
 
 /** The undo Backup of an earlier command, if it is this cluster's latest view of the application. */

@@ -1,38 +1,40 @@
 /** The library's `restore` of one Backup. */
 
-import { findReadyBackup } from '#app/backups/find-backup.ts';
 import { type Call, prepareStore, type Session } from '#app/session/load/session.ts';
-import { MinutehandError, notice, rejected, type UseCaseResult } from '#app/session/result.ts';
-import { checkContextNamespace } from '#app/tick/select/context-namespace.ts';
-import { orderPhase } from '#backups/api/order-phase.ts';
+import { notice, rejected, type UseCaseResult } from '#app/session/result.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { backsUpByDefault, backUpTarget, findTargetPlan } from './backup-first.ts';
-import {
-  checkRestoreOptions,
-  prepareRestore,
-  type RestoreOptions,
-  type RestoreRequest,
-  withRestoreSession,
-} from './request.ts';
-import { assertMayStart, assertMayStillStart, awaitRestore, createRestoreJob } from './submit.ts';
+import { type Restored, restoreApplications } from './application.ts';
+import { backsUpByDefault } from './backup-first.ts';
+import { prepareParts } from './prepare.ts';
+import { checkRestoreOptions, type RestoreOptions, withRestoreSession } from './request.ts';
+import { selectBackups } from './select.ts';
+import { isPlanned, planUndo, type Restore } from './steps.ts';
 
 const WITHOUT_UNDO = 'to restore without an undo Backup, set `backupFirst` to false';
 
-/** Takes the undo Backup, and names it in a notice. Throws if the restore could not be undone. */
-async function backUpFirst(
-  session: Session,
-  request: RestoreRequest,
-  options: RestoreOptions,
-): Promise<void> {
-  try {
-    const plan = await findTargetPlan(session, request);
-    if (typeof plan === 'string') throw rejected(plan);
-    const { undo } = await backUpTarget(session, request, plan, options);
-    if (undo.backup) session.notices.push(notice(`the undo Backup ${undo.backup} has the previous data`));
-  } catch (error) {
-    throw error instanceof MinutehandError ? rejected(`${error.message}; ${WITHOUT_UNDO}`) : error;
-  }
-  await assertMayStillStart(session, request, options);
+/** The error replaces the notice that `restoreMany` would give. */
+function refusalOf({ notices }: Session, { row, error }: Restore): Error {
+  notices.splice(0, Infinity, ...notices.filter(({ severity }) => severity !== 'error'));
+  if (row.undo?.state === 'failed') return rejected(`${row.message}; ${WITHOUT_UNDO}`);
+  return error ?? rejected(row.message ?? 'nothing was restored');
+}
+
+function resultOf(session: Session, { parts, workloads }: Restored): UseCaseResult<KubeObject> {
+  const part = parts[0] as Restore;
+  const { row, job } = part;
+  if (row.undo?.state === 'taken')
+    session.notices.push(notice(`the undo Backup ${row.undo.backup} has the previous data`));
+  const stopped = workloads.filter(({ state }) => state === 'stopped');
+  for (const { kind, name, message } of stopped)
+    session.notices.push(
+      notice(
+        `${kind} ${name} stays stopped, because ${message}; minutehand status shows how to go on`,
+        'warning',
+      ),
+    );
+  if (job === undefined || part.error) throw refusalOf(session, part);
+  const isAmiss = row.isUnfinished || row.state === 'failed' || stopped.length > 0;
+  return { status: isAmiss ? 'partial' : 'complete', diagnostics: [], document: () => job };
 }
 
 /** Creates a RestoreJob for a Backup that is Ready. Only the library calls this. */
@@ -41,20 +43,27 @@ export async function restore(
   backupName: string,
 ): Promise<UseCaseResult<KubeObject>> {
   const { options } = call;
-  const isAwaited = options.waitSeconds !== undefined;
   checkRestoreOptions(call);
   return withRestoreSession(call, async (session): Promise<UseCaseResult<KubeObject>> => {
-    const backup = await findReadyBackup(session, backupName);
-    checkContextNamespace(session, [backup.key]);
-    const request = await prepareRestore(session, backup, options);
+    const { notices } = session;
+    const subjects = { plans: [], backups: [backupName] };
+    const { parts } = await prepareParts(
+      session,
+      await selectBackups(session, subjects, {}),
+      subjects,
+      options,
+    );
+    const checked = parts[0] as Restore;
+    if (!isPlanned(checked)) throw refusalOf(session, checked);
     if (options.dryRun !== 'client') await prepareStore(session);
-    await assertMayStart(session, request, options);
-    if (options.backupFirst ?? (await backsUpByDefault(session, [request])))
-      await backUpFirst(session, request, options);
-    if (isAwaited) session.notices.push(notice(`the restore overwrites ${request.overwrites}`));
-    await createRestoreJob(session, request);
-    const latest = await awaitRestore(session, request, options);
-    const status = isAwaited && orderPhase(latest) !== 'succeeded' ? 'partial' : 'complete';
-    return { status, diagnostics: [], document: () => latest };
+    const backsUp = options.backupFirst ?? (await backsUpByDefault(session, [checked.request]));
+    if (options.waitSeconds !== undefined)
+      notices.push(notice(`the restore overwrites ${checked.request.overwrites}`));
+    const restored = await restoreApplications(
+      session,
+      [backsUp ? await planUndo(session, checked) : checked],
+      options,
+    );
+    return resultOf(session, restored);
   });
 }

@@ -19,18 +19,21 @@ import {
   unresolvedLosses,
 } from '#backups/restore/restore-choice.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
-import { restorePointOf } from '#backups/restore/restore-point.ts';
+import { compareRestorePoints, restorePointOf } from '#backups/restore/restore-point.ts';
 import { holdSeparateData } from '#backups/restore/separate-data.ts';
+import { survivalOf } from '#backups/restore/survival.ts';
 import { unknownEarlierBackups } from '#backups/storage/earlier-backups.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import { type Referents, referentsOf } from '#core/model/referents.ts';
-import { canonicalJson } from '#core/object/canonical.ts';
+import { canonicalJson, sameValue } from '#core/object/canonical.ts';
+import { connectedGroups } from '#core/object/connected.ts';
 import { compareText, keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { decideLost, type Skip } from './lost.ts';
 import type { Doubt } from './lost-doubts.ts';
+import { tiesOf } from './ties.ts';
 
 /**
  * References of the form `plan/NAME` or `backup/NAME`, or all Plans, or those that still need a restore after a rebuild.
@@ -199,18 +202,33 @@ function areAlternatives(
   return applicationId(a.object) === applicationId(b.object) && !holdSeparateData(a, b, referents);
 }
 
+/**
+ * Copies of the same data in several stores count once, so `lost` takes the newest. Undefined if anything suggests that
+ * they differ: a twin that began after a loss has only Backups without the data, and takes them for good.
+ */
+function newestCopy(group: readonly Selected[], referents: Referents): Selected | undefined {
+  const backups = group.flatMap((one) => (one.isPresumedLost && !one.isNamed && one.backup) || []);
+  const [newest, ...others] = backups.sort(compareRestorePoints);
+  if (newest === undefined || backups.length < group.length) return undefined;
+  const { twins } = tiesOf(newest.key.namespace, newest.plan, referents);
+  const isCopy = (other: RestorePoint): boolean =>
+    twins.includes(other.plan ?? '') &&
+    sameValue([other.writer, other.contents?.databases], [newest.writer, newest.contents?.databases]) &&
+    !['lost', 'shrunk'].includes(survivalOf(other, newest).verdict);
+  return others.every(isCopy) ? group.find(({ backup }) => backup === newest) : undefined;
+}
+
 /** One restore would overwrite the other's data, so a person chooses between them. */
 function withoutAlternatives(all: readonly Selected[], referents: Referents): readonly Selected[] {
-  const groups: Selected[][] = [];
-  for (const one of all) {
-    const [first, ...others] = groups.filter((group) =>
-      group.some(({ backup }) => areAlternatives(backup, one.backup, referents)),
-    );
-    if (first) first.push(...others.flatMap((group) => group.splice(0)), one);
-    else groups.push([one]);
-  }
+  const groups = connectedGroups(all, (a, b) => areAlternatives(a.backup, b.backup, referents));
   return groups.flatMap((group) => {
     if (group.length <= 1) return group;
+    const newest = newestCopy(group, referents);
+    const skip = { reason: `Plan ${newest?.plan} has the newest Backup of the same data` };
+    if (newest)
+      return group.map((one) =>
+        one === newest ? one : { namespace: one.namespace, plan: one.plan, ...NO_CHOICE, skip },
+      );
     const backups = group.flatMap(({ backup }) => backup ?? []);
     const candidates = backups.map((backup) => ({
       backup,
@@ -228,13 +246,9 @@ function settles(backup: RestorePoint, plan: KubeObject, referents: Referents): 
 }
 
 /** Warns if a named Backup may lack data. `prepareRestore` reports missing files and failed tests. */
-async function warnOfVerdicts(session: Session, named: readonly RestorePoint[]): Promise<void> {
-  if (named.length === 0) return;
+function warnOfVerdicts(session: Session, named: readonly RestorePoint[], referents: Referents): void {
   const { settings, now, notices } = session;
   const keys = named.map(({ key }) => key);
-  const referents = referentsOf(
-    await listTypes(session, [PLAN, BACKUP, RESTORE_JOB], () => inNamespacesOf(keys)),
-  );
   const found = keys.map(({ namespace, name }) => referents.find(BACKUP, namespace, name));
   const current = found.flatMap((one) => (one.state === 'found' ? restorePointOf(one.object) : []));
   for (const { key, verdict, objection } of withVerdicts(current, { referents, settings, now }))
@@ -242,11 +256,17 @@ async function warnOfVerdicts(session: Session, named: readonly RestorePoint[]):
       notices.push(notice(`${key.name} ${objection}`, 'warning'));
 }
 
+export interface Selection {
+  readonly selected: readonly Selected[];
+  /** The Plans, Backups and RestoreJobs of their namespaces. */
+  readonly referents: Referents;
+}
+
 export async function selectBackups(
   session: Session,
   subjects: Subjects,
   filter: ChoiceFilter,
-): Promise<readonly Selected[]> {
+): Promise<Selection> {
   const named: Selected[] = [];
   for (const name of subjects.backups) {
     const backup = await findReadyBackup(session, name);
@@ -256,16 +276,16 @@ export async function selectBackups(
   const allPlans = await findPlans(session, subjects.plans);
   const namedPlans = typeof subjects.plans === 'string' ? [] : allPlans;
   checkContextNamespace(session, [...namedBackups.map(({ key }) => key), ...namedPlans.map(keyOf)]);
-  await warnOfVerdicts(session, namedBackups);
-  const types = allPlans.length === 0 ? [] : [PLAN, BACKUP, RESTORE_JOB];
-  const referents = referentsOf(await listTypes(session, types, () => inNamespacesOf(allPlans.map(keyOf))));
+  const near = inNamespacesOf([...namedBackups.map(({ key }) => key), ...allPlans.map(keyOf)]);
+  const referents = referentsOf(await listTypes(session, [PLAN, BACKUP, RESTORE_JOB], () => near));
+  warnOfVerdicts(session, namedBackups, referents);
   const plans = allPlans.filter((plan) => !namedBackups.some((one) => settles(one, plan, referents)));
   const chosen = plans.map((plan) => selectForPlan(plan, session, referents, filter));
   const hasBackup = ({ metadata }: KubeObject): boolean =>
     knownBackupsOf(referents, metadata.namespace ?? '', metadata.name).length > 0;
   // After a failed import, `lost` would skip every Plan and succeed. Each reports its missing Backups instead.
-  if (named.length === 0 && !plans.some(hasBackup)) return chosen;
+  if (named.length === 0 && !plans.some(hasBackup)) return { selected: chosen, referents };
   const input = { referents, settings: session.settings, now: session.now };
   const judged = [...named, ...chosen].map((one) => withLoss(one, allPlans, subjects.plans, input, filter));
-  return withoutAlternatives(judged, referents);
+  return { selected: withoutAlternatives(judged, referents), referents };
 }

@@ -1,6 +1,6 @@
 /** Creates the RestoreJob of `restore`, and waits for it. */
 
-import { awaitObjects } from '#app/health/status/wait.ts';
+import { awaitObjects, type WaitHooks } from '#app/health/status/wait.ts';
 import { assertNoConflictingOrder } from '#app/schedules/order-conflicts.ts';
 import { lookUp } from '#app/session/load/list.ts';
 import type { Session } from '#app/session/load/session.ts';
@@ -46,7 +46,8 @@ export async function createRestoreJob({ store, options }: Session, { job }: Res
   if (written?.ok !== false) return;
   const { kind, message } = written.failure;
   const fix = kind === 'exists' ? '; choose another name with `name`' : '';
-  throw rejected(`the RestoreJob was not created: ${message.replace(/\.$/, '')}${fix}`);
+  const code = kind === 'transient' ? 'Unavailable' : 'Rejected';
+  throw new MinutehandError(code, `the RestoreJob was not created: ${message.replace(/\.$/, '')}${fix}`);
 }
 
 /** Cozystack's controller fails a RestoreJob within about a second. */
@@ -67,15 +68,19 @@ async function mayCozystackFail({ store }: Session, { strategy, object }: Restor
 export async function awaitRestore(
   session: Session,
   { backup, job: created }: RestoreRequest,
-  { waitSeconds = 0, dryRun }: RestoreOptions,
+  waitSeconds: number | undefined,
+  shouldEnd: WaitHooks['shouldEnd'],
 ): Promise<KubeObject> {
   const isAtRisk = await mayCozystackFail(session, backup);
-  if (session.origin !== 'cluster' || dryRun !== undefined) {
+  if (session.origin !== 'cluster' || session.options.dryRun !== undefined) {
     if (isAtRisk) session.notices.push(notice(`${NEEDS_RESTORE_POLICY}: ${RESTORE_POLICY.fix}`));
     return created;
   }
-  const seconds = Math.max(waitSeconds, isAtRisk ? COZYSTACK_SECONDS : 0);
-  const [job = created] = await awaitObjects(session, RESTORE_JOB, [created], seconds, isOpenOrder);
+  const seconds = Math.max(waitSeconds ?? 0, isAtRisk ? COZYSTACK_SECONDS : 0);
+  const waiting = { ...session, options: { ...session.options, waitSeconds } };
+  const [job = created] = await awaitObjects(waiting, RESTORE_JOB, [created], seconds, isOpenOrder, {
+    shouldEnd,
+  });
   if (isAtRisk && wasFailedByOtherController(job))
     throw new MinutehandError(
       'Rejected',
@@ -83,5 +88,5 @@ export async function awaitRestore(
       [],
       [`fix: ${RESTORE_POLICY.fix}; then run this command again`],
     );
-  return waitSeconds > 0 ? job : created;
+  return waitSeconds ? job : created;
 }

@@ -6,12 +6,15 @@ import type { Call, Loaded } from '#app/session/load/session.ts';
 import type { CommonOptions, Optional } from '#app/session/options.ts';
 import { notice, type UseCaseResult } from '#app/session/result.ts';
 import { scheduleOnlyTickOptions, withAllSchedules } from '#app/tick/select/find-schedule.ts';
-import { type EvaluateOptions, resultStatusOfReads } from '#app/tick/tick.ts';
+import { type EvaluateOptions, type Evaluation, resultStatusOfReads } from '#app/tick/tick.ts';
+import { PLAN } from '#backups/api/resources.ts';
 import { expressionsText } from '#core/forecast/entries.ts';
+import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyId } from '#core/object/key.ts';
 import { type HealthReport, toStatusDocument } from '#health/status/status-document.ts';
 import type { StatusDocument } from '#health/status/status-schema.ts';
 import { readHealth } from './read-health.ts';
+import { stoppedWorkloadWarnings } from './stopped-workloads.ts';
 
 export type StatusOptions = CommonOptions &
   Optional<{
@@ -28,6 +31,21 @@ export interface StatusResult extends UseCaseResult<StatusDocument>, HealthRepor
 const CAPTURE_NOTICE = notice(
   'a capture lacks objects that runs need, such as Secrets and Services, so a schedule whose next run cannot start may look healthy',
 );
+
+/**
+ * Looks for the workloads that a restore has left stopped. A copy for staging may be in a namespace without any Plan.
+ * A cluster that has only other schedules is spared the requests.
+ */
+async function findStopped(
+  evaluation: Evaluation,
+  rows: HealthReport['rows'],
+  isOfOne: boolean,
+): Promise<readonly Diagnostic[]> {
+  const hasOnlyOthers = rows.length > 0 && rows.every(({ type }) => type !== PLAN);
+  if (evaluation.ref.kind !== 'cluster' || hasOnlyOthers) return [];
+  const namespaces = isOfOne ? rows.map(({ key }) => key.namespace) : evaluation.selection.namespaces;
+  return stoppedWorkloadWarnings(evaluation, namespaces);
+}
 
 /** Reports the health of every schedule, worst first. */
 export function status(call: Call<StatusOptions>): Promise<StatusResult> {
@@ -54,6 +72,7 @@ export function status(call: Call<StatusOptions>): Promise<StatusResult> {
       const complete =
         !failedReads &&
         !diagnostics.some(({ code }) => code === 'ForecastUnreadable' || code === 'NamespaceFallback');
+      const stopped = await findStopped(evaluation, rows, options.schedule !== undefined);
       const health = {
         rows,
         now,
@@ -70,7 +89,7 @@ export function status(call: Call<StatusOptions>): Promise<StatusResult> {
         ...health,
         expectsHistory: expectsHistory(evaluation),
         status: resultStatusOfReads(evaluation),
-        diagnostics: [...diagnostics, ...reading.diagnostics],
+        diagnostics: [...diagnostics, ...reading.diagnostics, ...stopped],
         document: () => toStatusDocument(health),
       };
     },

@@ -27,6 +27,10 @@ export type WaitOptions = Optional<{
 
 export const POLL_MS = 1000;
 
+export function pollPause(): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, POLL_MS));
+}
+
 export function assertCanWait({ ref, options }: Call<WaitOptions & WriteOptions>, follows = false): void {
   const waits = follows || options.waitSeconds !== undefined;
   if (waits && (options.dryRun !== undefined || ref.kind !== 'cluster'))
@@ -44,6 +48,13 @@ export async function hurry(session: Session, objects: readonly KubeObject[]): P
   await hurryOrders(session, objects);
 }
 
+export interface WaitHooks {
+  /** Changes the text of a phase. */
+  readonly reword?: (phase: string) => string;
+  /** Gets each unfinished object after each read, and ends the wait by returning true. */
+  readonly shouldEnd?: ((object: KubeObject) => Promise<boolean>) | undefined;
+}
+
 /** Returns the objects once none is open, or as they are when the time is up. A failed read is tried again. */
 export async function awaitObjects(
   session: Session,
@@ -51,7 +62,7 @@ export async function awaitObjects(
   objects: readonly KubeObject[],
   seconds: number,
   isOpen: (object: KubeObject) => boolean,
-  reword?: (phase: string) => string,
+  { reword, shouldEnd }: WaitHooks = {},
 ): Promise<readonly KubeObject[]> {
   const { store, ports } = session;
   const isShown = (session.options as WaitOptions).waitSeconds !== undefined;
@@ -73,8 +84,9 @@ export async function awaitObjects(
       await Promise.all(latest.filter(isOpen).map(report));
       await hurry(session, latest.filter(isOpen));
     }
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    await pollPause();
     latest = await Promise.all(latest.map((object) => (isOpen(object) ? reread(object) : object)));
+    for (const object of latest.filter(isOpen)) if (await shouldEnd?.(object)) return latest;
   }
   return latest;
 }

@@ -164,6 +164,7 @@ const restore = {
   waitSeconds: number,
   parameters,
   backupFirst: boolean,
+  stopWorkloads: boolean,
 };
 const follow = { follow: boolean, container: string, onLines: callback };
 const named = { store, name: string };

@@ -4,6 +4,7 @@ import type { Parameters } from '#backups/api/parameters.ts';
 import { readyReasonOf } from '#backups/api/ready-reasons.ts';
 import { type Application, applicationIn } from '#backups/api/reference.ts';
 import type { TargetSource } from '#backups/database/target.ts';
+import { antiAffinityProblem } from '#backups/files/anti-affinity.ts';
 import { filesProblem } from '#backups/files/claim.ts';
 import { whyInUse } from '#backups/files/claim-users.ts';
 import { type DestinationConflict, restoreDestination } from '#backups/restore/restore-destination.ts';
@@ -15,7 +16,7 @@ import { HOUR } from '#core/time/units.ts';
 import { planFailure, planPending, planUnreadable } from './order-plan.ts';
 import { isOfFiles, type Start } from './target-reads.ts';
 
-interface FilesStart extends Start {
+export interface FilesStart extends Start {
   readonly application: Application;
   readonly restore?: { readonly backup: KubeObject; readonly overrides: Parameters };
   readonly conflict?: DestinationConflict | undefined;
@@ -26,7 +27,7 @@ const APPLICATION_RUNNING = 'ApplicationRunning';
 
 /** The other formats of the strategy `command` would ignore these parameters. */
 export function misplacedFilesParameter(start: FilesStart, stated: Parameters): string | undefined {
-  const name = ['exclude', 'runAsUser', 'eraseFirst'].find((one) => one in stated);
+  const name = ['exclude', 'runAsUser', 'eraseFirst', 'antiAffinity'].find((one) => one in stated);
   const isIgnored =
     name !== undefined && 'files/dump.sh' in (start.strategy.scripts ?? {}) && !isOfFiles(start);
   return isIgnored ? `the parameter ${name} is only for the built-in class files; remove it` : undefined;
@@ -36,10 +37,11 @@ export function misplacedFilesParameter(start: FilesStart, stated: Parameters): 
 export function filesConflict(
   { restore, application }: FilesStart,
   parameters: Parameters,
+  isSuccessor: boolean,
 ): DestinationConflict | undefined {
   if (restore === undefined) return undefined;
   const isOtherTarget = !sameValue(application, applicationIn(restore.backup));
-  return restoreDestination({ ...restore, parameters, isOtherTarget }).conflict;
+  return restoreDestination({ ...restore, parameters, isOtherTarget, isSuccessor }).conflict;
 }
 
 /** A restore waits for its application to stop, but not so long that a drain of the node could start it. */
@@ -65,6 +67,7 @@ export function heldFilesOrder(start: FilesStart, target: TargetSource): OrderPl
   // Manifests need not declare a claim, and a StatefulSet's is in none.
   const problem =
     filesProblem(parameters, application, application.metadata.uid ? claims : undefined) ??
+    (restore && antiAffinityProblem(parameters)) ??
     (conflict?.path === undefined ? conflict?.message : undefined);
   if (problem !== undefined)
     return planFailure(order, problem, { facts, ...(restore && { restoreOutcome: 'unchanged' }) });

@@ -21,7 +21,7 @@ import { cozystackNotes } from '#backups/driver/recovery/cozystack.ts';
 import { PINNED_STRATEGY_ANNOTATION } from '#backups/driver/resources.ts';
 import { type JobBackupStrategySpec, readStrategy } from '#backups/driver/strategy.ts';
 import { type BackupOrigin, type SourceBackup, templateContext } from '#backups/driver/templates/context.ts';
-import { type PasswordScope, passwordScope } from '#backups/restore/password-scope.ts';
+import { originalReference } from '#backups/restore/original-application.ts';
 import { type DestinationConflict, restoreDestination } from '#backups/restore/restore-destination.ts';
 import { isUndoBackup } from '#backups/restore/undo-backup.ts';
 import { writerIdOf } from '#backups/storage/writers.ts';
@@ -41,7 +41,7 @@ import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isControlledBy } from '#core/object/owner.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
-import { filesConflict, heldFilesOrder, misplacedFilesParameter } from './files-start.ts';
+import { heldFilesOrder, misplacedFilesParameter } from './files-start.ts';
 import type { Order } from './order.ts';
 import {
   createFailure,
@@ -53,6 +53,7 @@ import {
   planUnreadable,
   planWaiting,
 } from './order-plan.ts';
+import { restoreTarget, type StartTarget } from './restore-target.ts';
 import type { RunningOrder } from './running.ts';
 import { JOB_CREATED, orderWithStatus, startedAt, statusOf, statusSteps } from './status.ts';
 import { isOfFiles, targetSourceOf } from './target-reads.ts';
@@ -67,9 +68,10 @@ export interface StartableOrder extends ResolvedOrder {
   readonly strategy: JobBackupStrategySpec;
   /** For a restore: a conflict that only its pod can decide. */
   readonly conflict?: DestinationConflict | undefined;
-  readonly passwords?: PasswordScope;
   /** Asks for the Job that does the work, even if another one must run before it. */
   readonly isRehearsal?: boolean;
+  /** For a restore: the Plan of its Backup. */
+  readonly plan?: KubeObject | undefined;
 }
 
 /** An order of this driver, with its references resolved. */
@@ -193,12 +195,11 @@ function withParameters(start: StartableOrder, strategy: KubeObject, input: Driv
   const misplaced = misplacedFilesParameter({ ...start, parameters }, restore.overrides);
   if (misplaced !== undefined) return planFailure(order, misplaced, { facts });
   // The destination of files depends on the application, which is read later.
-  if (isOfFiles({ ...start, parameters })) return { ...start, parameters };
+  if (isOfFiles({ ...start, parameters })) return { ...start, parameters, plan: sources.plan };
   const { conflict } = restoreDestination({ ...restore, parameters, isOtherTarget });
   if (conflict && conflict.path === undefined)
     return planFailure(order, conflict.message, { facts, restoreOutcome: 'unchanged' });
-  const passwords = passwordScope(sources, start.application, restore.overrides);
-  return { ...start, parameters, conflict, passwords };
+  return { ...start, parameters, conflict, plan: sources.plan };
 }
 
 /** The newest Backup of a BackupJob's Plan. */
@@ -221,6 +222,12 @@ function backupOrigin({ object, namespace, now }: Order, { referents, settings }
 export function applicationReference({ order, application }: ResolvedOrder): LiveReference {
   const { apiGroup: group, kind, name } = application;
   return { group, kind, namespace: order.namespace, name };
+}
+
+/** The application, and for a restore into another one also the Backup's own. */
+export function startReads(start: ResolvedOrder): readonly LiveReference[] {
+  const original = start.restore && originalReference(start.restore.backup, start.application);
+  return [applicationReference(start), ...(original ? [original] : [])];
 }
 
 /** Sets the phase to Running, creates the Job, then records that the Job exists. */
@@ -266,7 +273,7 @@ function isManualBackup({ kindInfo, object }: Order): boolean {
 
 export function planStart(start: StartableOrder, input: OrderInput): OrderPlan {
   const { live, render, referents } = input;
-  const { order, application, facts, strategyRef, strategy, backup, passwords } = start;
+  const { order, application, facts, strategyRef, strategy, backup, restore } = start;
   const found = live.object(applicationReference(start));
   switch (found.state) {
     case 'failed':
@@ -281,26 +288,16 @@ export function planStart(start: StartableOrder, input: OrderInput): OrderPlan {
       break;
   }
   if (render === undefined) return planUnreadable(order, 'the template engine is not loaded', facts);
-  const overrides = start.restore?.overrides;
   const previous = previousBackup(order, referents);
-  const target = targetSourceOf(start, found.object, live);
-  const { parameters } = target;
-  const conflict = isOfFiles(start) ? filesConflict(start, parameters) : start.conflict;
+  const target: StartTarget | string = restore
+    ? restoreTarget(start, restore, found.object, live)
+    : targetSourceOf(start, found.object, live);
+  if (typeof target === 'string') return planFailure(order, target, { facts, restoreOutcome: 'unchanged' });
+  const { parameters, conflict } = target;
   const held = isOfFiles(start) && heldFilesOrder({ ...start, conflict }, target);
   if (held) return held;
-  const origin = backupOrigin(order, input);
-  const context = templateContext(order, {
-    ...target,
-    overrides,
-    conflict,
-    passwords,
-    backup,
-    previous,
-    origin,
-  });
-  const claimFloor = start.restore
-    ? floorForDownload(start.restore.backup)
-    : floorForBackup(target, previous, referents);
+  const context = templateContext(order, { ...target, backup, previous, origin: backupOrigin(order, input) });
+  const claimFloor = restore ? floorForDownload(restore.backup) : floorForBackup(target, previous, referents);
   const built = buildJob({ order, strategyRef, strategy, parameters, render: render(context), claimFloor });
   if (!built.ok)
     return planFailure(order, `JobBackupStrategy ${strategyRef.name}: ${built.problem}`, { facts });

@@ -7,7 +7,7 @@ import { engineOf } from '#backups/database/engine.ts';
 import type { TargetSource } from '#backups/database/target.ts';
 import { jobSettingsOf } from '#backups/driver/job/pod-settings.ts';
 import type { JobBackupStrategySpec } from '#backups/driver/strategy.ts';
-import { withFittedSettings } from '#backups/driver/templates/files-pod.ts';
+import { withApplicationPriority, withFittedSettings } from '#backups/driver/templates/files-pod.ts';
 import { withFilesLocation } from '#backups/files/claim.ts';
 import { shippedFormat } from '#backups/storage/formats.ts';
 import type { LabelledReference, Live } from '#core/kind/driver.ts';
@@ -90,6 +90,11 @@ export function parametersFor(
   return isRecorded ? { ...fitted, ...imageRecord(fitted, engine, application) } : fitted;
 }
 
+function filesParameters({ restore }: Start, parameters: Parameters, application: KubeObject): Parameters {
+  const fitted = withFittedSettings(withFilesLocation(parameters, application), application);
+  return restore ? withApplicationPriority(fitted, application) : fitted;
+}
+
 /** An order starts even if the lists cannot be read, because older roles do not allow them. */
 export function targetSourceOf(start: Start, application: KubeObject, live: Live): TargetSource {
   const reads = targetReads(start);
@@ -100,9 +105,7 @@ export function targetSourceOf(start: Start, application: KubeObject, live: Live
   const parameters = parametersFor(start, application);
   return {
     application,
-    parameters: isOfFiles(start)
-      ? withFittedSettings(withFilesLocation(parameters, application), application)
-      : parameters,
+    parameters: isOfFiles(start) ? filesParameters(start, parameters, application) : parameters,
     strategyName: start.strategyRef.name,
     services: objectsOf(SERVICE),
     claims: objectsOf(CLAIM),

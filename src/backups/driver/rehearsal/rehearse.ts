@@ -7,7 +7,10 @@ import {
   unmatchedApplication,
 } from '#backups/api/backup-class.ts';
 import { backupsIn, planNameOf } from '#backups/api/plan-backups.ts';
+import { planSettings } from '#backups/api/plan-settings.ts';
+import { referenceText } from '#backups/api/reference.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/api/resources.ts';
+import { STOP_ANNOTATION } from '#backups/api/stop-annotation.ts';
 import { connectionOf } from '#backups/database/target.ts';
 import { evaluateBackupJob } from '#backups/driver/backup/backup-order.ts';
 import { applicationReference, planStart, type StartableOrder } from '#backups/driver/order/start.ts';
@@ -82,6 +85,28 @@ function misplacedSettings({ kind, metadata }: KubeObject): readonly StartProble
   });
 }
 
+/** A restore is refused while the Plan names a workload that does not exist. */
+function missingWriters(
+  { order }: StartableOrder,
+  { referents, settings, live }: OrderInput,
+): readonly StartProblem[] {
+  const { namespace } = order;
+  const plan = referents.find(PLAN, namespace, planNameOf(order.object) ?? '');
+  const { stop = [] } = planSettings(plan.state === 'found' ? plan.object : undefined, settings);
+  return stop.flatMap((writer) => {
+    const missing = { group: writer.apiGroup, kind: writer.kind, namespace, name: writer.name };
+    if (live.object(missing).state !== 'missing') return [];
+    const what = `restores will be refused, because ${STOP_ANNOTATION} names ${referenceText(writer)}, which does not exist`;
+    return {
+      effect: 'doubt',
+      what,
+      fix: 'correct the annotation',
+      path: ['metadata', 'annotations', STOP_ANNOTATION],
+      missing,
+    };
+  });
+}
+
 /** Plans the start, and notes the undefined variable on which a template fails. */
 function planWatched(
   start: StartableOrder,
@@ -135,6 +160,7 @@ function rehearseStart(start: StartableOrder, input: OrderInput, isFirst: boolea
           ...networkDoubts(start, target, connection, job, input.live),
           ...largeDatabaseDoubts(start, target, input.live),
           ...misplacedSettings(application),
+          ...missingWriters(start, input),
           ...extensionProblems(start, application, input),
         ]
       : [];

@@ -55,6 +55,8 @@ export interface ContextSource extends TargetSource {
   readonly overrides?: Parameters | undefined;
   readonly conflict?: DestinationConflict | undefined;
   readonly passwords?: PasswordScope | undefined;
+  /** The target of a restore has replaced the Backup's application. */
+  readonly isSuccessor?: boolean | undefined;
   readonly backup: SourceBackup | undefined;
   /** For a backup: the newest Backup of its Plan, if that was read. */
   readonly previous?: KubeObject | undefined;
@@ -90,7 +92,7 @@ function recordText({ name, namespace, object }: Order, { origin, parameters }: 
 
 function restoreContext(source: ContextSource): JsonObject {
   const { overrides = {}, conflict, passwords, backup } = source;
-  const original = backup?.point && originalApplication(backup.point, source);
+  const original = backup?.point && originalApplication(backup.point, source, source.isSuccessor);
   return {
     Parameters: overrides,
     ...(original && { Original: original }),

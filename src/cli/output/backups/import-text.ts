@@ -182,7 +182,7 @@ function advice(
   return [
     ...(canOwn ? ['Retention ignores the imported Backups until you run this command with --own.'] : []),
     ...(commands.length > 0
-      ? ['To restore the applications that are still lost, stop their writers and run:']
+      ? ['To restore the applications that are still lost, pause Flux or Argo CD and run:']
       : []),
     ...commands.map((line) => (line.startsWith('#') ? `  ${line}` : fitCommand('  ', line, style))),
   ];

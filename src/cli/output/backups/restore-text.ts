@@ -1,13 +1,13 @@
-import type { BackupSummary, JudgedSummary, RestoreRow } from '#app/backups/restore/document.ts';
-import { readOrderMessage } from '#backups/api/order-message.ts';
+import type {
+  BackupSummary,
+  JudgedSummary,
+  RestoreRow,
+  WorkloadSummary,
+} from '#app/backups/restore/document.ts';
 import { isService } from '#backups/api/reference.ts';
-import { targetArgument } from '#backups/restore/moved-application.ts';
 import { writerText } from '#backups/storage/writers.ts';
-import type { CommonFlags } from '#cli/args/flags.ts';
-import { cancelRestoreText, followUp } from '#cli/output/follow-up.ts';
-import { listed } from '#core/text/plural.ts';
+import { plural } from '#core/text/plural.ts';
 import { sizeText } from '#core/text/size-text.ts';
-import { formatDuration } from '#core/time/duration.ts';
 import { distanceText } from '#core/time/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
@@ -80,13 +80,20 @@ export function choiceLines(
   ];
 }
 
-function previewLines(row: RestoreRow, style: TextOptions): readonly string[] {
-  const { namespace, plan, overwrites, state, undo, message, newer } = row;
+function stopText({ kind, name, replicas, isRunning }: WorkloadSummary, isJudged: boolean): string {
+  const start = `started with ${plural(replicas, 'replica')} afterwards`;
+  if (isRunning) return `${kind} ${name}${isJudged ? ', if the data is lost' : ''}; it is ${start}`;
+  return `${kind} ${name} is already stopped, and ${replicas > 0 ? `is ${start}` : 'stays so'}`;
+}
+
+function previewLines(row: RestoreRow, style: TextOptions, isJudged: boolean): readonly string[] {
+  const { namespace, plan, overwrites, state, undo, message, newer, stops = [], warnings = [] } = row;
   const title = plan === null ? `Namespace ${namespace}` : `Plan ${namespace}/${plan}`;
   if (state === 'skipped') return [`${title} is skipped: ${message}`, ''];
   const lines = choiceLines(row, style, [
     ...field('Overwrites', overwrites ? [overwrites] : [], style),
-    ...field('Warning', cautions(row), style),
+    ...field('Stops', state === 'planned' ? stops.map((one) => stopText(one, isJudged)) : [], style),
+    ...field('Warning', [...cautions(row), ...warnings], style),
     ...field(
       'Warning',
       newer ? [`the same data has a newer good Backup in another store: ${backupText(newer, false)}`] : [],
@@ -104,128 +111,14 @@ export function linesText(lines: readonly string[]): string {
   return lines.map((line) => `${escapeText(line)}\n`).join('');
 }
 
-/** What each restore would use and overwrite. */
-export function restorePreviewText(rows: readonly RestoreRow[], style: TextOptions): string {
-  return linesText(rows.flatMap((row) => previewLines(row, style)));
-}
-
-type ParameterList = readonly (readonly [name: string, value: string])[];
-type Flags = CommonFlags & {
-  readonly wait?: number | undefined;
-  readonly name?: string | undefined;
-  readonly parameter?: ParameterList | undefined;
-  readonly lost?: boolean;
-  readonly 'despite-running'?: boolean;
-  readonly 'backup-first'?: boolean;
-  readonly 'without-undo'?: boolean;
-};
-
-function resultLines(
-  { restoreJob, namespace, state, outcome, message }: RestoreRow,
-  flags: Flags,
-): readonly string[] {
-  if (restoreJob === undefined) return [];
-  const name = `RestoreJob ${namespace}/${restoreJob}`;
-  const explain = followUp(['explain', `restorejob/${restoreJob}`], { ...flags, namespace });
-  const details = message ? `: ${message}` : '.';
-  if (state === 'succeeded') return [`${name} succeeded.`, ...readOrderMessage(message).remarks];
-  if (state === 'failed')
-    return [`${name} failed (outcome: ${outcome ?? 'unknown'})${details}`, `For details: ${explain}`];
-  if (flags.wait === undefined) return [`${name} was created. To follow it: ${explain}`];
-  return [
-    `${name} is not finished, and continues. To follow it: ${explain}`,
-    cancelRestoreText(namespace, restoreJob, flags),
-  ];
-}
-
-function restoreWords(backup: string | undefined, parameters: ParameterList): readonly string[] {
-  return ['restore', `backup/${backup}`, ...parameters.flatMap((pair) => ['--parameter', pair.join('=')])];
-}
-
-function undoLines({ undo, namespace, restoreJob, outcome }: RestoreRow, flags: Flags): readonly string[] {
-  if (undo === undefined || restoreJob === undefined || outcome === 'unchanged') return [];
-  if (undo.state === 'not-needed') return ['The target had no database, so it needed no backup.'];
-  const { backup, restores = [], lacking = [] } = undo;
-  // An application takes one restore at a time.
-  const wait = restores.length > 1 ? ['--wait=1h'] : [];
-  const commands = restores.map((one) => [...restoreWords(backup, Object.entries(one)), ...wait]);
-  const lines = commands.map((words) => `To undo it: ${followUp(words, { ...flags, namespace })}`);
-  if (lacking.length === 0) return lines;
-  return [...lines, `Backup ${backup} has no database ${listed(lacking)}, so an undo leaves that in place.`];
-}
-
-/** Repeats the user's restore for one Backup. */
-function repeatWords(
-  backup: string | undefined,
-  flags: Flags,
-  typedTarget: string | undefined,
-): readonly string[] {
-  return [
-    ...restoreWords(backup, flags.parameter ?? []),
-    ...(typedTarget ? ['--target', typedTarget] : []),
-    ...(flags.name ? ['--name', flags.name] : []),
-    ...(flags['despite-running'] ? ['--despite-running'] : []),
-    ...(flags.wait === undefined ? [] : [`--wait=${formatDuration(flags.wait)}`]),
-  ];
-}
-
-function withoutBackupLines(
-  row: RestoreRow,
-  flags: Flags,
-  typedTarget: string | undefined,
-): readonly string[] {
-  const { undo, backup, namespace, target } = row;
-  const name = `${target?.kind} ${namespace}/${target?.name}`;
-  const repeat = (...more: string[]): string =>
-    followUp([...repeatWords(backup?.name, flags, typedTarget), ...more], { ...flags, namespace });
-  if (undo?.state === 'unfinished') {
-    const checks = (['lost', 'backup-first'] as const).filter((one) => flags[one]).map((one) => `--${one}`);
-    return [
-      `${name} was not restored, because the wait for its undo Backup has ended. That backup continues.`,
-      `When it has finished, restore again: ${repeat(...checks)}`,
-    ];
-  }
-  if (undo?.state !== 'failed') return [];
-  return [
-    `${name} was not restored, because it could not be backed up.`,
-    `To restore it without an undo: ${repeat('--without-undo')}`,
-  ];
-}
-
-/** The value of --target that the restore of an unconfirmed Backup needs. */
-function neededTarget({ needsTarget, target }: RestoreRow): string | undefined {
-  return needsTarget && target ? targetArgument(target) : undefined;
-}
-
-/** The user's own parameters win over those that the restore of an unconfirmed Backup needs. */
-function withNeededParameters({ neededParameters }: RestoreRow, flags: Flags): Flags {
-  const parameters = { ...neededParameters, ...Object.fromEntries(flags.parameter ?? []) };
-  return { ...flags, parameter: Object.entries(parameters) };
-}
-
-function unconfirmedLines(row: RestoreRow, flags: Flags): readonly string[] {
-  const { unconfirmed, namespace, plan } = row;
-  if (unconfirmed === undefined) return [];
-  const words = [
-    ...repeatWords(unconfirmed.name, withNeededParameters(row, flags), neededTarget(row)),
-    ...(flags['backup-first'] ? ['--backup-first'] : []),
-    ...(flags['without-undo'] ? ['--without-undo'] : []),
-  ];
-  return [
-    `Plan ${namespace}/${plan} was not restored, because you must choose between its current data and a Backup.`,
-    `To overwrite the current data: ${followUp(words, { ...flags, namespace })}`,
-  ];
-}
-
-/** @param target the value of --target */
-export function restoreResultText(rows: readonly RestoreRow[], flags: Flags, target?: string): string {
-  if (rows.every(({ state }) => state === 'skipped')) return 'There is nothing to restore.\n';
-  const lines = rows.flatMap((row) => [
-    ...resultLines(row, flags),
-    ...undoLines(row, flags),
-    ...withoutBackupLines(row, flags, target),
-    ...unconfirmedLines(row, flags),
-  ]);
-  if (flags['dry-run'] !== undefined) lines.push('This was a dry run; nothing was restored.');
-  return linesText(lines);
+/**
+ * What each restore would use, overwrite and stop.
+ * @param isJudged an undo Backup first shows whether the data is lost
+ */
+export function restorePreviewText(
+  rows: readonly RestoreRow[],
+  style: TextOptions,
+  isJudged: boolean,
+): string {
+  return linesText(rows.flatMap((row) => previewLines(row, style, isJudged)));
 }

@@ -5,11 +5,9 @@ import { restoreMany } from '#app/backups/restore/restore-many.ts';
 import { PLAN } from '#backups/api/resources.ts';
 import { isOpenOrder } from '#backups/restore/open-restores.ts';
 import { nodePorts } from '#node-ports.ts';
-import { backupJob } from '#test/backups/driver/support/given.ts';
 import { nameOf } from '#test/backups/driver/support/site.ts';
 import { modeOf, SHIPPED, StorageCluster, variablesOf } from '#test/backups/driver/support/storage-site.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
-import { shippedStrategy } from '#tools/gen/strategies.ts';
 
 const FIRST = 'plan/nightly --yes';
 
@@ -336,53 +334,4 @@ test.concurrent("while both pods wait for their tick, only the restore's is repo
   });
   expect(shown.match(/.*pod Succeeded/g)).toEqual([expect.stringContaining('RestoreJob')]);
   expect(shown).toMatch(/-undo: .*nothing is restored yet/);
-});
-
-/** The application has the claims `a` and `b`, each with a Plan of the class files and a Backup. */
-async function withTwoClaims(replicas: number) {
-  const site = new Site({ 'parameter.dataClaim': 'a' }, shippedStrategy('command-volume'));
-  site.setParameters({ claim: 'backups', format: 'files', image: 'node:26' });
-  site.dump = { exitCode: 0, contents: {} };
-  const names = ['a', 'b'];
-  const containers = [{ name: 'app', volumeMounts: names.map((name) => ({ name })) }];
-  const volumes = names.map((name) => ({ name, persistentVolumeClaim: { claimName: name } }));
-  site.put({ ...site.first('Redis'), spec: { replicas, template: { spec: { containers, volumes } } } });
-  for (const name of names)
-    site.put({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name, namespace: 'shop' } });
-  const annotations = { 'minutehand.dev/parameter.dataClaim': 'b' };
-  site.put({ ...site.first('Plan'), metadata: { name: 'second', namespace: 'shop', annotations } });
-  const spec = { ...site.first('Plan').spec, schedule: undefined, planRef: { name: 'second' } };
-  site.put(backupJob({}, { metadata: { name: 'second-1-manual' }, spec }));
-  return site.backUp();
-}
-
-test.concurrent('one command restores both claims of an application, each after its own undo Backup', async () => {
-  const site = await withTwoClaims(0);
-  const before = site.ran.length;
-  const { code, stderr } = await site.command('--all --yes --wait 5m');
-  expect(code, stderr).toBe(0);
-  const modes = site.ran.slice(before).filter((mode) => mode !== 'check');
-  expect(modes).toEqual(['backup', 'restore', 'backup', 'restore']);
-  expect(site.restoredBackups()).toEqual([
-    expect.stringMatching(/^nightly-/),
-    expect.stringMatching(/^second-/),
-  ]);
-});
-
-test.concurrent('a restore of files under a running application is refused before its undo Backup', async () => {
-  const site = await withTwoClaims(2);
-  const { code, stderr } = await site.command(FIRST);
-  expect([code === 0, site.undoJobs(), site.restoredBackups()]).toEqual([false, [], []]);
-  expect(stderr.replace(/\s+/g, ' ')).toMatch(/kubectl scale \S+ -n shop --replicas=0.*--replicas=2/);
-});
-
-test.concurrent('nothing that is named with a claim is restored while a pod mounts that claim', async () => {
-  const site = await withTwoClaims(0);
-  const spec = { volumes: [{ name: 'b', persistentVolumeClaim: { claimName: 'b' } }] };
-  site.put({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'shell', namespace: 'shop' }, spec });
-  const { code, stderr } = await site.command('plan/nightly plan/second --yes --wait 5m');
-  expect([code, site.undoJobs(), site.restoredBackups()]).toEqual([1, [], []]);
-  expect(stderr.replace(/\s+/g, ' ')).toMatch(
-    /wait --for=delete pod\/shell .*not restored without the files of second-/,
-  );
 });

@@ -94,13 +94,13 @@ test.each([
     () => [plan('db').nights(1), plan('hourly', { application: 'db' }).nights(2)],
   ],
 ])(
-  'with %s, restore --all lists the candidates and creates nothing until one is named',
+  'with %s, restore --all restores the other application, and lists the candidates until one is named',
   async (_title, plans) => {
     const { restore, restored } = await site(...plans(), plan('wiki').nights(1));
     const { code, stdout } = await restore('--all -A --yes');
     expect(stdout).toMatch(/Choose from: backup\/db-30064500 .*9 d 9 h ago.*\n +backup\/\w+-30065940 /);
-    expect([code, restored()]).toEqual([1, []]);
-    await restore('--all -A --yes backup/db-30064500');
+    expect([code, restored()]).toEqual([3, ['wiki-30064500']]);
+    await restore(`${/the one of .*: minutehand restore (\S+)/.exec(stdout)[1]} --yes`);
     expect(restored()).toEqual(['db-30064500', 'wiki-30064500']);
   },
 );
@@ -134,7 +134,9 @@ test.each([
   ['--all', 64, 'needs -n NAMESPACE or -A'],
   ['--all -A -n shop', 64, 'use either -n NAMESPACE or -A'],
   ['--all -A plan/db', 64, 'plan/NAME cannot be used with --all'],
-  ['--all -A --target StatefulSet/copy', 64, 'need a single Plan or Backup'],
+  ['--all -A --target StatefulSet/copy', 64, 'of a single application'],
+  ['plan/db plan/wiki --target StatefulSet/copy', 64, 'of a single application'],
+  ['plan/db plan/wiki --name both', 64, 'needs a single Plan or Backup'],
   [`backup/db-30064500 --before ${NOW}`, 64, 'use plan/NAME'],
   ['plan/db --parameter into= -y', 64, 'the parameter into is empty'],
   ['plan/db --parameter database=order -y', 1, 'it has no Backup with the database order'],

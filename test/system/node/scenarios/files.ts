@@ -68,7 +68,6 @@ export function defineFiles(): void {
   test('a restore gives both owners their files, and an application that is scaled up waits for it', async () => {
     const restore = () => minutehand(`restore backup/${backup} --name files --yes --without-undo -n ${SHOP}`);
     await run('rm -r uploads; echo other >secret.key; chown 0:0 secret.key; touch newer');
-    await expect(restore()).rejects.toThrow('--replicas=0');
     await scale(0);
     await kubectl(`wait --for=delete pod/${POD} --timeout=5m`);
     await restore();

@@ -7,6 +7,7 @@ import {
   requiredEncryptionSecret,
 } from '#backups/api/parameters.ts';
 import { BACKUP_CLASS, JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
+import { STOP_ANNOTATION } from '#backups/api/stop-annotation.ts';
 import { engineIn, engineOf } from '#backups/database/engine.ts';
 import { storageSecretOf } from '#backups/storage/bucket.ts';
 import { isFilesClass, type Parameters, SWITCH_TO_FILES } from '#backups/storage/formats.ts';
@@ -57,6 +58,11 @@ export function clusterComments(choices: readonly Choice[], input: SuggestInput)
     ...(names
       ? [
           `${isLive ? 'The cluster lacks' : 'The manifests lack'} these BackupClasses: ${names}. The chart installs them once you set the chart's value backups.bucket.`,
+        ]
+      : []),
+    ...(choices.some(({ className }) => className !== FILES_CLASS)
+      ? [
+          `Add the annotation ${STOP_ANNOTATION} to each database's Plan, with the workloads that write to it, such as deployment/web. A restore then stops and starts them.`,
         ]
       : []),
   ];
