@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { PLAN, postgresWorkload } from '#test/cluster/backups/guide.ts';
+import { databaseWorkload, PLAN, postgresWorkload } from '#test/cluster/backups/guide.ts';
 import { MISSING, startServices } from '#test/cluster/backups/services.ts';
 import { describeOnServer } from '#test/cluster/support/with-server.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
@@ -41,7 +41,15 @@ async function startShop(services) {
   const plan = parse(PLAN.replace(',monthly=12', '').replace('0 3 * * *', NIGHTLY));
   const spec = { ports: [{ port: 5432 }] };
   const service = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'db-postgresql' }, spec };
-  await cluster.apply([postgresWorkload(), service, plan]);
+  plan.metadata.annotations['minutehand.dev/stop'] = 'deployment/web';
+  const { selector, template } = databaseWorkload('web', 'PASSWORD').spec;
+  const web = {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'web' },
+    spec: { replicas: 2, selector, template },
+  };
+  await cluster.apply([postgresWorkload(), web, service, plan]);
   async function output(line: string): Promise<string> {
     if (line.startsWith('status')) await cluster.status();
     return (await cluster.complete(line)).stdout;

@@ -207,7 +207,7 @@ async function define() {
     1_800_000,
   );
 
-  test('if both stores have survived, a new cluster asks for one Backup, and restores only that one', async () => {
+  test('if both stores have survived, a new cluster restores one of the two Backups', async () => {
     const { services, near, far, rows } = await startWorld();
     const expected = await rows();
     const old = await startShop(services, near, far);
@@ -219,12 +219,9 @@ async function define() {
     await rebuilt.complete('suspend --all -n shop');
     rebuilt.wait(2);
     await rebuilt.complete('import backups');
-    const [[first], [second]] = [await rebuilt.backups('db'), await rebuilt.backups('db-offsite')];
-    const question = await rebuilt.minutehand(`${RESTORE} --yes`);
-    for (const { key } of [first, second]) expect(question.stdout + question.stderr).toContain(key.name);
-    expect(await rebuilt.items('restorejobs')).toEqual([]);
-
-    await rebuilt.complete(`${RESTORE} --yes backup/${second.key.name}`);
+    expect((await rebuilt.complete(`${RESTORE} --yes`)).stdout).toContain(
+      'has the newest Backup of the same data',
+    );
     expect(await rows()).toBe(expected);
     expect(await rebuilt.items('restorejobs')).toHaveLength(1);
 
