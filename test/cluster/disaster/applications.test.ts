@@ -1,13 +1,14 @@
-/** Three real applications with the Plans of `coverage --suggest`, from their first Backups to their recovery. */
+/** Real applications with the Plans of `coverage --suggest`, from their first Backups to their recovery. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
-import { parseAllDocuments } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 import { MISSING, startServices } from '#test/cluster/backups/services.ts';
+import { blocksOf, sectionOf } from '#test/cluster/readme/blocks.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer } from '#test/cluster/support/with-server.ts';
 import { TOOLS } from '#test/support/other-version.ts';
@@ -15,6 +16,8 @@ import { runMinutehand } from '#test/support/run-cli.ts';
 import { describeWith, openResources } from '#test/system/strategies/pods.ts';
 import { contentOf, readableCopy, USERS } from './applications/application.ts';
 import { GITEA, gitea } from './applications/gitea.ts';
+import { startNode } from './applications/node.ts';
+import { NODE_RED, nodeRed } from './applications/node-red.ts';
 import { radicale } from './applications/radicale.ts';
 import { synapse } from './applications/synapse.ts';
 import { startCluster } from './cluster.ts';
@@ -22,124 +25,154 @@ import { startCluster } from './cluster.ts';
 const PYTHON = join(TOOLS, 'python-applications');
 const FIRST_ITEMS = ['first', 'second', 'third'];
 const FIRST_BACKUPS = 'run plans -l backup=nightly -A --wait 1h';
+const GUIDE = readFileSync('docs/backups/applications.md', 'utf8');
+const blockIn = (section: string, language: string): string =>
+  blocksOf(sectionOf(GUIDE, section)).find((one) => one.language === language).text;
+const RECOVERY = blockIn('Recover on a new cluster', 'sh').trim().replaceAll('minutehand ', '').split('\n');
+const STOP = parse(blockIn('Take the first Backups', 'yaml').replace('wiki', 'synapse'));
 
-/** Starts the applications, and lets each user store the first items. */
-async function startApplications() {
+const eachUser = (applications, act) =>
+  Promise.all(applications.map((one) => Array.fromAsync(USERS, (user) => act(one, user))));
+
+async function startSite() {
   const resources = await openResources(onTestFinished);
   const services = await startServices(resources.start);
   onTestFinished(() => services.stop());
   const python = join(await readableCopy(PYTHON, resources), 'bin/python');
-  const chat = await synapse(python, services, resources);
-  const applications = [await gitea(resources), await radicale(python, resources), chat];
-  const each = (act) => Promise.all(applications.map(act));
-  const eachUser = (act) => each((one) => Array.fromAsync(USERS, (user) => act(one, user)));
-  await each((one) => one.start());
-  await eachUser(async (one, user) => {
-    await one.register(user);
-    for (const title of FIRST_ITEMS) await one.write(user, title);
-  });
-
   const { PGHOST: host, PGPORT: port, PGPASSWORD: admin } = services.secrets['orders-backup'];
   const secrets = {
     'backup-s3': services.secrets['backup-s3'],
     'backup-encryption': { PASSPHRASE: 'kept outside the cluster' },
     login: { host, port, admin },
   };
-  const claims = Object.fromEntries(applications.map(({ name, data }) => [`${name}-data`, data]));
-  const objects = applications.flatMap((one) => one.objects);
-  async function newCluster() {
+
+  /** Returns once all applications answer. */
+  async function newCluster(applications) {
+    const claims = Object.fromEntries(applications.map(({ name, data }) => [`${name}-data`, data]));
     const cluster = await startCluster('backups/production', secrets, [], claims);
-    await cluster.apply(objects);
+    await cluster.apply(applications.flatMap((one) => one.objects));
     for (const name of Object.keys(claims))
       await cluster.kubectl(
         `patch pvc ${name} --subresource=status --type=merge -p {"status":{"phase":"Bound"}}`,
       );
+    const node = await startNode(cluster.server, applications);
+    await node.allRun();
+    return { ...cluster, node };
+  }
+
+  /** Also lets each user store the first items. */
+  async function firstCluster(applications) {
+    const cluster = await newCluster(applications);
+    await eachUser(applications, async (one, user) => {
+      await one.register(user);
+      for (const title of FIRST_ITEMS) await one.write(user, title);
+    });
     return cluster;
   }
-  return { resources, services, applications, chat, each, eachUser, newCluster };
+  return { resources, services, python, newCluster, firstCluster };
 }
 
-async function applyPlans(cluster, yaml: string) {
+/** @param annotations further ones, by the name of their Plan */
+async function applyPlans(cluster, yaml: string, annotations = {}) {
   const plans = parseAllDocuments(yaml).map((one) => one.toJS());
+  for (const { metadata } of plans) Object.assign(metadata.annotations, annotations[metadata.name]);
   await until('Plans are served', () => cluster.apply(plans).catch(() => undefined));
-}
-
-async function scale(cluster, applications, replicas: 0 | 1) {
-  for (const { name } of applications)
-    await cluster.kubectl(`scale deployment/${name} --replicas=${replicas}`);
-  await Promise.all(applications.map((one) => (replicas === 0 ? one.stop() : one.start())));
-}
-
-async function expectProtected(cluster) {
-  expect(await cluster.status()).toMatchObject(Array(4).fill({ message: 'the last run succeeded' }));
-  const { data, suggestions } = await cluster.json('coverage --suggest');
-  const reasons = data.map(({ message }) => message);
-  expect.soft(reasons, reasons.join('\n')).toEqual(Array(4).fill('a backup selects it'));
-  expect(suggestions).toEqual([]);
 }
 
 /** No controller runs the ticks' own CronJob here, so it is always late. */
 const alertsOf = (cluster) => cluster.alerts().filter(({ kind }) => kind === 'Plan');
 
 function define() {
-  test('after the loss of the cluster and its volumes, each user logs in and finds what was stored before the Backups', async () => {
-    const { resources, services, applications, chat, each, eachUser, newCluster } = await startApplications();
-    const old = await newCluster();
+  test("after the loss of the cluster, the guide's two commands bring three applications back, leave a survivor running, and print the choice for a fifth", async () => {
+    const { resources, services, python, newCluster, firstCluster } = await startSite();
+    const chat = await synapse(python, services, resources);
+    const lost = [await gitea(resources), await nodeRed(resources), chat];
+    const [survivor, fifth] = [
+      await radicale(python, resources),
+      await radicale(python, resources, 'contacts'),
+    ];
+    const all = [...lost, survivor, fifth];
+    const old = await firstCluster(all);
     const { stdout: yaml } = await old.complete('coverage --suggest');
     expect(yaml).not.toMatch(/No Plan|Secret|workloadNamespaces/);
     const file = join(await resources.directory(), 'plans.yaml');
     await writeFile(file, yaml);
     expect(await runMinutehand(['validate', '-f', file])).toMatchObject({ code: 0 });
-    await applyPlans(old, yaml);
+    const annotations = {
+      'synapse-db': STOP,
+      'contacts-data': { 'minutehand.dev/verify-check': 'test ! -e broken' },
+    };
+    await applyPlans(old, yaml, annotations);
 
     /** Runs a command while all users write. */
     let count = 0;
     async function underWrites(line: string) {
       const running = old.complete(line);
       const before = count;
-      while (!(await Promise.race([running, setTimeout(1000)]))) {
+      while (!(await Promise.race([running, setTimeout(3000)]))) {
         const title = `item-${count++}`;
-        await eachUser((one, user) => one.write(user, title));
+        await eachUser(lost, (one, user) => one.write(user, title));
       }
       expect(count - before).toBeGreaterThan(0);
-      expect((await running).failures).toEqual([]);
+      return (await running).failures;
     }
-    await underWrites(FIRST_BACKUPS);
-    // The nightly times have this order too.
-    const stored = [...FIRST_ITEMS, ...Array.from({ length: count }, (_, index) => `item-${index}`)];
-    await underWrites('run plan/synapse-db -n shop --wait 1h');
-    await underWrites('run plans gitea-data radicale-data synapse-data -n shop --wait 1h');
+    expect(await underWrites(FIRST_BACKUPS)).toEqual([]);
     await old.work();
-    await expectProtected(old);
+    expect(await old.status()).toMatchObject(Array(6).fill({ message: 'the last run succeeded' }));
+    expect((await old.json('coverage --suggest')).suggestions).toEqual([]);
     expect(alertsOf(old)).toEqual([]);
+    const stored = [...FIRST_ITEMS, ...Array.from({ length: count }, (_, index) => `item-${index}`)];
+    await writeFile(join(fifth.data, 'broken'), '');
+    // The nightly times have this order too.
+    await old.complete('run plan/synapse-db -n shop --wait 1h');
+    await underWrites('run plans gitea-data node-red-data synapse-data contacts-data -n shop --wait 1h');
 
+    await old.node.stop();
     await old.lose();
-    await each((one) => one.stop());
     await services.losePostgres();
     await chat.initializeDatabase();
-    await each((one) => one.newVolume().then(one.start));
-    await eachUser((one, user) => expect(one.read(user)).rejects.toThrow());
+    for (const one of [...lost, fifth]) await one.newVolume();
+    const rebuilt = await newCluster(all);
+    await eachUser(lost, async (one, user) => expect(await one.read(user).catch(() => [])).toEqual([]));
+    await eachUser([survivor], (one, user) => one.write(user, 'in-no-backup'));
+    await applyPlans(rebuilt, yaml, annotations);
+    rebuilt.wait(2);
 
-    const rebuilt = await newCluster();
-    await applyPlans(rebuilt, yaml);
-    // The empty applications get a night's Backups too.
-    await rebuilt.night(2);
-    await scale(rebuilt, applications, 0);
-    await rebuilt.complete('import backups');
-    await rebuilt.complete('restore --lost -A --wait 1h --yes');
-    await scale(rebuilt, applications, 1);
-    await eachUser(async (one, user) => {
+    expect(RECOVERY).toHaveLength(2);
+    await rebuilt.complete(RECOVERY[0]);
+    const failedTests = [];
+    await rebuilt.work(failedTests);
+    expect(failedTests).toHaveLength(1);
+    rebuilt.node.events.length = 0;
+    const { stdout } = await rebuilt.complete(RECOVERY[1], 3, { confirm: async () => true });
+    await rebuilt.node.allRun();
+    const restarts = lost.flatMap(({ name }) => [`start ${name}`, `stop ${name}`]);
+    expect(rebuilt.node.events.toSorted(), stdout).toEqual(restarts.sort());
+    expect(stdout).toContain('Plan shop/radicale-data was left alone');
+    expect(stdout.match(/To restore the one of .* backup\/contacts-data-/g)).toHaveLength(2);
+    await eachUser(lost, async (one, user) => {
       expect(await one.read(user)).toEqual(expect.arrayContaining(stored));
       await one.write(user, 'afterwards');
     });
-    await rebuilt.complete(FIRST_BACKUPS);
-    await rebuilt.work();
-    await expectProtected(rebuilt);
+    await eachUser([survivor], async (one, user) => expect(await one.read(user)).toContain('in-no-backup'));
+
+    const heard = alertsOf(rebuilt).length;
+    for (const night of [2, 3]) await rebuilt.night(night);
+    const ofOthers = alertsOf(rebuilt)
+      .slice(heard)
+      .filter(({ name }) => name !== 'contacts-data');
+    expect(ofOthers, JSON.stringify(ofOthers)).toEqual([]);
+
+    const [, choice] = /To restore the one of .*?: minutehand (.*) --kubeconfig/.exec(stdout);
+    await rebuilt.complete(`${choice} --yes`, 3);
+    await rebuilt.node.allRun();
+    await eachUser([fifth], async (one, user) => expect((await one.read(user)).sort()).toEqual(FIRST_ITEMS));
   }, 1_800_000);
 
   test("if only a volume is lost, the chat hears of it, and the alert's command brings the data back", async () => {
-    const { resources, applications, eachUser, newCluster } = await startApplications();
-    const cluster = await newCluster();
+    const { resources, python, firstCluster } = await startSite();
+    const applications = [await gitea(resources), await radicale(python, resources)];
+    const cluster = await firstCluster(applications);
     await applyPlans(cluster, (await cluster.complete('coverage --suggest')).stdout);
     // Whether the suggested times come before the first night depends on the time of day.
     await cluster.complete(FIRST_BACKUPS);
@@ -160,14 +193,23 @@ function define() {
     const heard = JSON.stringify(alertsOf(cluster));
     expect(alertsOf(cluster), heard).toMatchObject([{ name: 'gitea-data', reason: 'DataLoss' }]);
     const [, command] = /run minutehand (restore [^,;"]*)/.exec(heard);
-    await scale(cluster, [lost], 0);
-    await cluster.complete(`${command} --wait 1h --yes`);
-    await scale(cluster, [lost], 1);
-    await eachUser(async (one, user) => expect((await one.read(user)).sort()).toEqual(FIRST_ITEMS));
+    await cluster.complete(`${command} --yes`);
+    await cluster.node.allRun();
+    await eachUser(applications, async (one, user) =>
+      expect((await one.read(user)).sort()).toEqual(FIRST_ITEMS),
+    );
   }, 1_800_000);
 }
 
-describeOnServer('whole applications', () => {
-  const missing = [GITEA, join(PYTHON, 'bin/radicale')].filter((path) => !existsSync(path));
-  describeWith(['helm', 'git', 'zstd', ...MISSING, ...missing], 'Gitea, Radicale and Synapse', define);
-});
+describeOnServer(
+  'whole applications',
+  () => {
+    const missing = [GITEA, NODE_RED, join(PYTHON, 'bin/radicale')].filter((path) => !existsSync(path));
+    describeWith(
+      ['helm', 'git', 'zstd', ...MISSING, ...missing],
+      'Gitea, Node-RED, Radicale and Synapse',
+      define,
+    );
+  },
+  { also: ['kube-controller-manager'] },
+);

@@ -115,11 +115,11 @@ export async function startCluster(bucket: string, secrets, plans = PLANS, claim
   /** The variables of the user's shell. */
   const env: Record<string, string> = { PATH, SINK_URL: sink.url };
 
-  function minutehand(line: string, kubeconfig = server.kubeconfig) {
+  function minutehand(line: string, kubeconfig = server.kubeconfig, terminal = {}) {
     const argv = [...line.split(' '), '--kubeconfig', kubeconfig];
     const time = argv[0] === 'import' ? [] : ['--now', formatInstant(now)];
     const clock = argv[0] === 'import' ? () => now * 1000 : Date.now;
-    return runMinutehand([...argv, ...time], { clock, env });
+    return runMinutehand([...argv, ...time], { clock, env, ...terminal });
   }
 
   /** Runs ticks with the chart's account, and their pods, until a tick starts no Job. Only with `failures` may a pod fail. */
@@ -138,8 +138,8 @@ export async function startCluster(bucket: string, secrets, plans = PLANS, claim
   }
 
   /** Runs a command that waits, and the ticks that it waits for. */
-  async function complete(line: string, exitCode = 0) {
-    const running = minutehand(line);
+  async function complete(line: string, exitCode = 0, terminal = {}) {
+    const running = minutehand(line, server.kubeconfig, terminal);
     const failures = [];
     while (!(await Promise.race([running, setTimeout(1000)]))) {
       const orders = [...(await list(BACKUP_JOB)), ...(await list(RESTORE_JOB))];

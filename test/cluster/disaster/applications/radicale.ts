@@ -21,7 +21,7 @@ const event = (user: string, title: string) =>
     ...['END:VEVENT', 'END:VCALENDAR', ''],
   ].join('\r\n');
 
-export async function radicale(python: string, resources) {
+export async function radicale(python: string, resources, name = 'radicale') {
   const port = await freePort();
   const request = httpClient(port);
   const accounts = join(await resources.directory(), 'users');
@@ -44,6 +44,6 @@ export async function radicale(python: string, resources) {
       return titles;
     },
   };
-  const definition = { name: 'radicale', image: 'ghcr.io/kozea/radicale:3', prepare, probe };
+  const definition = { name, image: 'ghcr.io/kozea/radicale:3', prepare, probe };
   return { ...(await deployment(definition, resources)), ...client };
 }
