@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises';
+import { readFile, rm } from 'node:fs/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { APP, backUp, LOGIN, linesOf, succeeded, useServer } from './postgres-backup.ts';
 import { SMALL } from './postgres-cases.ts';
@@ -7,6 +7,13 @@ import { findPostgres, startPostgres } from './postgres-server.ts';
 const HASH = /md5[0-9a-f]{32}|SCRAM-SHA-256\$|534352414d/;
 const MAPPING = `CREATE EXTENSION postgres_fdw; CREATE SERVER erp FOREIGN DATA WRAPPER postgres_fdw;
   GRANT USAGE ON FOREIGN SERVER erp TO app;`;
+const SETTINGS = `CREATE ROLE tenant ${LOGIN} CREATEDB; CREATE ROLE anon; CREATE ROLE plain ${LOGIN};
+  GRANT SELECT ON item TO tenant, anon, PUBLIC;
+  ALTER ROLE tenant SET app.tenant_id = 'secret=''7'' é'; ALTER ROLE tenant SET statement_timeout = '8s';
+  ALTER ROLE tenant SET search_path = a, "B"; ALTER ROLE anon SET pgrst.db_schemas = 'secret';
+  ALTER ROLE anon SET log_statement = none`;
+const SETTINGS_STATE = `SELECT rolname, array(SELECT unnest(rolconfig) ORDER BY 1) FROM pg_roles
+  WHERE rolname IN ('tenant', 'anon') ORDER BY 1`;
 const OPTIONS = "SERVER erp OPTIONS (user 'reports', password 'example');";
 
 for (const version of [17, 14, 18])
@@ -58,6 +65,69 @@ for (const version of [17, 14, 18])
         'boss',
       );
       await db.sql('DROP OWNED BY boss; DROP ROLE deputy, boss');
+    });
+
+    async function backUpSettings(more = '', env = {}) {
+      const db = await backUp(server, `${SMALL} ${SETTINGS}; ${more}`, env);
+      onTestFinished(
+        async () => void (await db.sql('DROP OWNED BY tenant, anon; DROP ROLE tenant, anon, plain')),
+      );
+      return { db, fresh: await newServer() };
+    }
+
+    test('custom settings come back with the hashes, no output has them, and a login of PUBLIC is named', async () => {
+      const { db, fresh } = await backUpSettings();
+      const result = await db.restore({}, fresh);
+      expect(succeeded(result)).not.toContain('lack settings');
+      expect(result.message).toMatch(/had access through PUBLIC: plain, /);
+      expect(await fresh.sql(SETTINGS_STATE)).toBe(await server.sql(SETTINGS_STATE));
+      const files = await Promise.all(
+        [`${fresh.root}/log`, db.file('roles')].map((one) => readFile(one, 'utf8')),
+      );
+      expect([result.stdout, result.stderr, result.message, ...files].join()).not.toMatch(
+        /secret['=]|736563726574/,
+      );
+    });
+
+    test('without the hashes, the result names the custom settings', async () => {
+      const { db, fresh } = await backUpSettings();
+      await rm(db.file('passwords'));
+      expect(succeeded(await db.restore({}, fresh))).toContain(
+        `need: ALTER ROLE anon SET "pgrst.db_schemas" TO '...'; ALTER ROLE tenant SET "app.tenant_id" TO '...';\n`,
+      );
+      expect(await fresh.sql('SELECT rolconfig FROM pg_roles WHERE rolname = $$anon$$')).toBe(
+        '{log_statement=none}',
+      );
+    });
+
+    test('a setting that the login may not make is printed, and does not fail the restore', async () => {
+      const { db, fresh } = await backUpSettings('', { RESTORE_USER: 'app' });
+      await fresh.sql(`CREATE ROLE app ${LOGIN} CREATEROLE; CREATE DATABASE ${db.name} OWNER app`);
+      expect(succeeded(await db.restore({ ...APP, RESTORE_MODE: 'merge' }, fresh))).toMatch(
+        /New roles lack settings.*"pgrst.db_schemas".* SET log_statement TO 'none';/,
+      );
+    });
+
+    test('an existing role stays as it is, and the result has all that it lacks and nothing else', async () => {
+      const grant = version >= 15 ? ['GRANT SET ON PARAMETER log_statement TO tenant;'] : [];
+      const { db, fresh } = await backUpSettings(`GRANT anon TO tenant; ${grant}`);
+      await fresh.sql(`CREATE ROLE anon; ALTER ROLE anon SET pgrst.db_schemas = 'own';
+        ALTER ROLE anon SET log_statement = none; CREATE ROLE tenant; ALTER ROLE tenant SET search_path = a,"B"`);
+      const before = await fresh.sql(SETTINGS_STATE);
+      const result = await db.restore({}, fresh);
+      const [, printed] =
+        /^warning: Existing roles .*?: (.*)/m.exec(succeeded(result)) ?? expect.fail(result.message);
+      expect(printed.split(/(?<=;) /)).toEqual([
+        'ALTER ROLE tenant CREATEDB;',
+        "ALTER ROLE tenant LOGIN PASSWORD '...';",
+        expect.stringMatching(/^GRANT anon TO tenant\b/),
+        ...grant,
+        `ALTER ROLE tenant SET "app.tenant_id" TO '...';`,
+        "ALTER ROLE tenant SET statement_timeout TO '8s';",
+      ]);
+      expect(await fresh.sql(SETTINGS_STATE)).toBe(before);
+      await fresh.sql(printed);
+      expect(succeeded(await db.restore({}, fresh))).not.toContain('tenant');
     });
 
     test('a role that was dropped on the same server comes back without a login', async () => {

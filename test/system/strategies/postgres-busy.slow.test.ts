@@ -7,6 +7,9 @@ import { type Env, findPostgres } from './postgres-server.ts';
 const TABLES = `CREATE TABLE items AS SELECT generate_series(1, 5000) AS id;
   CREATE TABLE later AS TABLE items; CREATE TABLE log (id int); CREATE TABLE stop ()`;
 const rewrite = (table: string) => `ALTER TABLE ${table} ADD token uuid DEFAULT gen_random_uuid()`;
+const LIVE = 'CREATE SCHEMA live; ALTER TABLE later SET SCHEMA live';
+const SWAP = `CREATE SCHEMA fresh; CREATE TABLE fresh.later AS TABLE items;
+  ALTER SCHEMA live RENAME TO previous; ALTER SCHEMA fresh RENAME TO live`;
 const AWAIT_DUMP =
   'WHILE NOT EXISTS (SELECT FROM pg_locks WHERE NOT granted) AND NOT EXISTS (TABLE stop) LOOP PERFORM pg_sleep(0.02); END LOOP';
 
@@ -34,6 +37,33 @@ for (const version of [17, 14, 18])
           }
           return server.script('dump', { PGDATABASE: name, PATH: `${bin}:${server.env.PATH}` });
         },
+        /**
+         * Runs statements during each of the first dumps: `first` once the backup has compared the locked tables, and
+         * before pg_dump reads their rows, and `last` when pg_dump has read them.
+         */
+        async dumpDuring(dumps: number, first: string, last = '') {
+          const bin = `${server.root}/${name}`;
+          await mkdir(bin);
+          // pg_dump waits for its large table to get through the pipe, whose reader stops after the list of entries.
+          const script = `#!/bin/bash
+            PATH=${server.env.PATH}
+            [ "$1" = -w ] && echo >>dumps && [ $(wc -l <dumps) -le ${dumps} ] || exec pg_dump "$@"
+            set -o pipefail
+            rm -f tmp.*/schemas-after
+            pg_dump "\${@/--file=dump/--no-sync}" | {
+              head -c 20000
+              until [ -s tmp.*/schemas-after ]; do sleep 0.02; done
+              psql -Xqc "${first}"
+              cat
+            } >dump || exit
+            psql -Xqc "${last}"`;
+          await writeFile(`${bin}/pg_dump`, script, { mode: 0o755 });
+          await sql(`CREATE SCHEMA archive;
+            CREATE TABLE archive.filler AS SELECT md5(n::text) FROM generate_series(1, 60000) n`);
+          const dump = await server.script('dump', { PGDATABASE: name, PATH: `${bin}:${server.env.PATH}` });
+          const read = (file: string) => readFile(`${dump.directory}/${file}`, 'utf8');
+          return { ...dump, dumps: (await read('dumps')).length, contents: await read('contents') };
+        },
         /** Runs the statements, and leaves their transaction open. */
         async hold(text: string) {
           onTestFinished(await server.session(`BEGIN; ${text}`, name));
@@ -56,7 +86,7 @@ for (const version of [17, 14, 18])
       };
     }
 
-    async function expectComplete(dump: Awaited<ReturnType<typeof server.script>>) {
+    async function expectComplete(dump: Awaited<ReturnType<typeof server.script>>, ...more: string[]) {
       expect(succeeded(dump)).not.toContain('warning');
       expect(await readFile(`${dump.directory}/contents`, 'utf8')).not.toContain('uncertain');
       const rows = await server.run('pg_restore', [
@@ -64,6 +94,7 @@ for (const version of [17, 14, 18])
         '-titems',
         '-tlater',
         '-f-',
+        ...more,
         `${dump.directory}/dump`,
       ]);
       expect(rows.match(/^\d+/gm)?.length).toBe(10_000);
@@ -109,6 +140,32 @@ for (const version of [17, 14, 18])
         CREATE TABLE filler AS SELECT md5(n::text) FROM generate_series(1, 20000) n`);
       await db.migrate('LOCK later', 'SELECT pg_sleep(2); TRUNCATE later; INSERT INTO later TABLE items');
       await expectComplete(await db.dump());
+    });
+
+    test.each([
+      ['is swapped', 2, SWAP, ''],
+      ['is swapped, and the old one dropped', 2, SWAP, 'DROP SCHEMA previous CASCADE'],
+      ['is swapped for one with other columns', 2, `${SWAP}; ALTER TABLE live.later RENAME id TO n`, ''],
+      ['is swapped and put back', 2, SWAP, 'DROP SCHEMA live CASCADE; ALTER SCHEMA previous RENAME TO live'],
+      ['is renamed', 2, 'ALTER SCHEMA live RENAME TO previous', ''],
+      ['gets a grant and a neighbour', 1, 'GRANT USAGE ON SCHEMA live TO ro; CREATE SCHEMA other', ''],
+      ['is renamed after its rows', 1, '', 'ALTER SCHEMA live RENAME TO previous'],
+    ])('a schema that %s during the dump has all rows after %i dumps', async (_, dumps, first, last) => {
+      const dump = await (await createDatabase(LIVE)).dumpDuring(1, first, last);
+      await expectComplete(dump, ...(first.includes(SWAP) ? ['-Nprevious'] : []));
+      expect(dump.dumps).toBe(dumps);
+      expect(dump.contents).not.toContain('unchecked');
+    });
+
+    test.each([
+      ['swapped', 'uncertain', 3, SWAP, 'DROP SCHEMA previous CASCADE'],
+      ['given a right that it has', 'unchecked', 2, 'GRANT USAGE ON SCHEMA live TO ro', ''],
+    ])('a schema that is %s during every dump is %s after %i dumps', async (_, kind, dumps, first, last) => {
+      const db = await createDatabase(`${LIVE}; GRANT USAGE ON SCHEMA live TO ro`);
+      const dump = await db.dumpDuring(9, first, last);
+      succeeded(dump);
+      expect(dump.contents.match(/^un\w+(?= .* the schema live )/gm)).toEqual([kind]);
+      expect(dump.dumps).toBe(dumps);
     });
 
     test('a lock that outlasts the wait fails the backup, unless its table is excluded', async () => {

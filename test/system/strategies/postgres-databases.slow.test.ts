@@ -61,6 +61,25 @@ describeWith(['initdb'], 'PostgreSQL through an existing Secret', async () => {
     );
   });
 
+  test('logins without a grant of their own come back with all databases, and are named with one', async () => {
+    await server.sql('CREATE ROLE guest LOGIN; CREATE ROLE exporter LOGIN IN ROLE pg_monitor');
+    await server.sql('GRANT SELECT ON notes TO PUBLIC', NAMES[2]);
+    const pods = await site();
+    await pods.backUp();
+    await server.sql('DROP ROLE guest, exporter; ALTER ROLE maker NOCREATEDB');
+    onTestFinished(
+      async () => void (await server.sql('DROP ROLE IF EXISTS guest, exporter; ALTER ROLE maker CREATEDB')),
+    );
+    expect(await pods.restore({ database: NAMES[2] })).toMatchObject(
+      passes('through PUBLIC: exporter, guest.'),
+    );
+    const { message } = await pods.restore();
+    expect(message).toContain('has created the roles exporter, guest.');
+    expect(message).toContain('GRANT pg_monitor TO exporter;');
+    expect(message).not.toContain('PUBLIC');
+    expect(message.match(/ALTER ROLE maker CREATEDB/g)).toHaveLength(1);
+  });
+
   test('one database is restored alone, also under another name', async () => {
     const pods = await site();
     await pods.backUp();

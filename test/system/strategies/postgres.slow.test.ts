@@ -203,7 +203,7 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
   test('reports a revoked membership, and does not grant it', async () => {
     const db = await backUp(server, `${SMALL} CREATE ROLE former IN ROLE app`);
     await db.sql('REVOKE app FROM former');
-    expect(await db.restoresExactly()).toMatch(/former in app/);
+    expect(await db.restoresExactly()).toMatch(/Existing roles lack .* GRANT app TO former\b/);
     expect(await db.sql("SELECT pg_has_role('former', 'app', 'MEMBER')")).toBe('f');
   });
 

@@ -78,3 +78,16 @@ warn_about_lost_readers() {
       'with --parameter restoreMode=merge.'
   fi
 }
+
+# Only a restore of all databases creates these. The data is restored by now, so an error must not fail the restore.
+warn_about_missing_logins() {
+  local missing
+  missing=$(sql "$home_db" -v tmp="$tmp" <<'SQL' | enumerate
+\set record `cat :'tmp'/record`
+SELECT jsonb_array_elements_text(:'record'::jsonb->'readers') EXCEPT SELECT rolname FROM pg_roles ORDER BY 1
+SQL
+  ) || return 0
+  if [ -n "$missing" ]; then
+    warn "The server lacks logins that had access through PUBLIC: $missing. Create those that you need."
+  fi
+}

@@ -33,6 +33,8 @@ dump_all() { # SCRIPT
     # The number keeps names apart that differ only in special characters.
     directory=$((${#directories[@]} + 1))-${name//[^A-Za-z0-9_-]/_}
     directories+=("$directory")
+    # Only the last database records all roles, so that a restore creates an owner when it gets to its database.
+    if [[ ${DATABASES:-*} = *'*'* && $name = "${names[-1]}" ]]; then export ALL_ROLES=true; fi
     dump_into "$script" "$directory" "$name"
   done
   expect_tables "${directories[@]/%//dump}"

@@ -117,6 +117,7 @@ resume_jobs() { each_database resume_timescale_jobs; }
 report_database() {
   local kind text
   warn_about_lost_readers
+  warn_about_missing_logins
   warn_about_hidden_mappings
   while read -r kind text; do
     if $is_packed; then text="${selected_names[current]}: $text"; fi
