@@ -39,7 +39,7 @@ function is_current(name,   type, value) {
   if (type ~ /^(float|double)/)
     return "coalesce(abs(" name " - " value ") <= 1e-4 + abs(" name ") / 1e7, " name " <=> " value ")"
   if (sub(/^(var)?char/, "", type)) value = "left(" value ", " type ")"
-  return in_utf8(name) " <=> " in_utf8(value)
+  return "rtrim(" in_utf8(name) ") <=> rtrim(" in_utf8(value) ")"
 }
 
 # An expression for the SQL text of a value.
@@ -56,8 +56,8 @@ function as_string(text) {
   return "'" text "'"
 }
 
-function add_probe(query) {
-  probes = probes " SET @s = if(@fits, " query ", NULL); SET @s = coalesce(@s, 'DO 0'); PREPARE s FROM @s; EXECUTE s;"
+function add_probe(query) { # In a SET, the query would lock its rows.
+  probes = probes " SELECT coalesce(if(@fits, " query ", NULL), 'DO 0') INTO @s; PREPARE s FROM @s; EXECUTE s;"
 }
 
 # An index cannot be read as it is stored. This looks up a sample of keys, and compares the rows with those of a scan.

@@ -1,13 +1,15 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { until } from '#test/cluster/support/until.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { TOOLS } from '#test/system/strategies/postgres-server.ts';
 import { type Role, succeeds } from './contract.ts';
 import { APP } from './mysql-cases.ts';
 import { prepareShop } from './mysql-engine.ts';
 import { type Format, imagePath, MISSING_MYSQL, startServer } from './mysql-server.ts';
-import { besideWriter, expectOneMoment, VISITS } from './mysql-values.ts';
+import { besideWriter, expectOneMoment, KEYED, VISITS, VISITS_STATE } from './mysql-values.ts';
 import { ChartSite } from './site.ts';
 
 const MYSQL_9 = join(TOOLS, 'mysql-9');
@@ -41,20 +43,47 @@ async function define(format: Format, prefix?: string) {
     },
   );
 
-  test("beside a writer, the application's user backs up the exact values of one moment", async () => {
-    const { site, sql } = await given('', APP);
-    succeeds(await besideWriter(sql, () => site.take()));
+  test('beside a long transaction and without LOCK TABLES, the values of one moment are exact', async () => {
+    const { site, sql } = await given(`${VISITS}; REVOKE LOCK TABLES ON shop.* FROM app`, APP);
+    const original = await sql(VISITS_STATE);
+    const writer = sql('BEGIN; UPDATE visits SET lat = 1 WHERE id = 1; DO sleep(900); ROLLBACK').catch(
+      () => '',
+    );
+    const find = "SELECT id FROM information_schema.processlist WHERE info = 'DO sleep(900)'";
+    const id = await until('the transaction starts', async () => (await server.sql(find)) || undefined);
+    succeeds(await besideWriter(sql, () => site.take()).finally(() => server.sql(`KILL ${id}`)));
+    await writer;
     expect(site.newest().contents.uncertain).toBeUndefined();
     succeeds(await site.restoreNewest());
+    expect(await sql(VISITS_STATE)).toBe(original);
     await expectOneMoment(sql);
   });
 
-  test('beside a writer and without LOCK TABLES, the backup and the restore name the rounded table', async () => {
-    const { site, sql } = await given('REVOKE LOCK TABLES ON shop.* FROM app', APP);
-    succeeds(await besideWriter(sql, () => site.take()));
-    const named = expect.stringMatching(/FLOAT values of .*shop\.track/);
-    expect(site.newest().contents.uncertain).toEqual([named]);
+  test('rows with any kind of key that come and go while the dump starts are exact, and an update is named', async () => {
+    const { site, setup, sql } = await given(`${KEYED.creation} ${KEYED.insert(0)} ${KEYED.insert(100)}`);
+    const bin = await resources.directory();
+    const files = {
+      before: `${KEYED.change('DELETE FROM TABLE WHERE n % 7 = 0')} ${KEYED.insert(200)}
+        UPDATE numbered SET f = 7654321 WHERE n = 1`,
+      after: `${KEYED.state} ${KEYED.change('DELETE FROM TABLE WHERE n % 5 = 0 AND n < 200')} ${KEYED.insert(300)}
+        UPDATE numbered SET f = 7654321 WHERE n = 2`,
+      // The first heading tells the backup that the dump has its snapshot.
+      [format === 'mysql' ? 'mysqldump' : 'mariadb-dump']: `#!/bin/bash
+        PATH=${path}
+        run() { ${format} -h127.0.0.1 -P${server.port} -uroot -N --default-character-set=utf8mb4 shop <${bin}/$1; }
+        run before
+        \${0##*/} "$@" >${bin}/dump && run after >>${bin}/state && cat ${bin}/dump`,
+    };
+    for (const [name, text] of Object.entries(files)) await writeFile(join(bin, name), text, { mode: 0o755 });
+    await sql('/*M! DROP TABLE prices */');
+    await site.use({ ...setup, image: { path: `${bin}:${path}` } });
+    succeeds(await site.take());
+    const named = expect.stringContaining('FLOAT values of shop.numbered (2 rows) may');
+    const { uncertain, unchecked } = site.newest().contents;
+    expect({ uncertain, unchecked }).toEqual({ unchecked: [named] });
+    expect((await site.health()).state).toBe('healthy');
     expect(await site.restoreNewest()).toMatchObject({ ok: true, message: named });
+    expect(`${await sql(KEYED.state)}\n`).toBe(readFileSync(join(bin, 'state'), 'utf8'));
   });
 
   test('a table with dates from two zones is named, and keeps all rows although its unique key cannot', async () => {
