@@ -10,24 +10,26 @@ const { directory } = await suiteResources();
 async function inScript(script: string, files: Record<string, string>) {
   const cwd = await directory();
   for (const [name, text] of Object.entries(files)) await writeFile(join(cwd, name), text);
-  const sourced = `for file in session keys; do . "\${0%/*}/$file.sh"; done; ${script}`;
-  const options = { cwd, env: { FORMAT: 'mariadb' } };
+  const sourced = `. "\${0%/*}/keys.sh"; ${script}`;
+  const options = { cwd, env: { engine: 'mariadb' } };
   return (await execa('bash', ['-ec', sourced, `${SCRIPTS}/mysql/restore.sh`], options)).stdout;
 }
 
+const ALONE = '0\t0\nSlave_connections\t0\nwsrep_cluster_size\t0\n';
+
 test.each([
-  ['a single server', '', '', '8388608'],
-  ['a server whose Galera is off', '00000000-0000-0000-0000-000000000000', '', '8388608'],
-  ['a Galera node', '6f3c1a52-0b7e-11f0-9d0c-5e1c2a7b8f10', '', ''],
-  ['a volume without room for a second binary log', '', 'has_room_to_repeat=0', ''],
-  ["a class's own dump", '', 'indexed() { :; }', ''],
-  ['a dump without such tables', '', ': >keys', ''],
-])('for %s (%j, %j), keys follow the rows above %j bytes', async (_, cluster, more, expected) => {
-  const script = `any_client() { cat answer; }; sql() { echo 8388608; }; indexed() { echo app; }
+  ['a single server', ALONE, '', '8388608'],
+  ['a server with a connected replica', '0\t1\n', '', ''],
+  ['a server that has had a replica', '0\t0\nSlave_connections\t1\n', '', ''],
+  ['a Galera node', '0\t0\nwsrep_cluster_size\t3\n', '', ''],
+  ['a volume without room for a second binary log', ALONE, 'has_room_to_repeat=0', ''],
+  ["a class's own dump", ALONE, 'indexed() { :; }', ''],
+  ['a dump without such tables', ALONE, ': >keys', ''],
+])('for %s (%j, %j), keys follow the rows above %j bytes', async (_, signs, more, expected) => {
+  const script = `sql() { if [[ $1 = *buffer_pool* ]]; then echo 8388608; else cat signs; fi; }; indexed() { echo app; }
     ${more}
-    choose_server; late_keys_above`;
-  const answer = `id\t11.4.5-MariaDB\nwsrep_cluster_state_uuid\t${cluster}\n`;
-  expect(await inScript(script, { answer, keys: '1\n' })).toBe(expected);
+    look_for_replicas; late_keys_above`;
+  expect(await inScript(script, { signs, keys: '1\n' })).toBe(expected);
 });
 
 const DROPPED = '#keys drop\nt\tKEY a\n#keys rows\n';

@@ -42,8 +42,6 @@ choose_server() {
   on_connect=', wsrep_sync_wait = 15'
 }
 
-is_galera() { [[ $on_connect == *wsrep_sync_wait* ]]; }
-
 # Makes later connections reject the recorded server too, once a switchover has made it read-only.
 stay_on_writable_server() { is_other="($is_other) OR concat(@@read_only) NOT IN ('0', 'OFF')"; }
 

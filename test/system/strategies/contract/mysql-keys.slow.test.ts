@@ -23,10 +23,22 @@ async function prepare(format: Format) {
   const start = (options: string[] = [], using = resources) =>
     startServer(format, path, using, [POOL, ...options]);
 
+  async function startWithTmpdir(size: string, options: string[] = []) {
+    const small = await resources.directory();
+    const mount = ['-m', 'sh', '-c', `mount -t tmpfs -o size=${size} none "$0" && exec "$@"`, small];
+    // The statements that fill the tables would need the directory too.
+    const buffers = ['--binlog-cache-size=32M', '--sort-buffer-size=32M', '--tmp-table-size=64M'];
+    return start([`--tmpdir=${small}`, ...buffers, ...options], {
+      ...resources,
+      start: (program, words) => resources.start('unshare', [...mount, program, ...words]),
+    });
+  }
+
   /** Backs up the usual database with these tables, and then changes it. */
   async function given(server: Server, tables: readonly Table[], more = '') {
     const shop = await prepareShop(server, APP);
     await shop.sql(creationOf(tables) + more);
+    await server.sql('/*!80000 GRANT PROCESS ON *.* TO app */');
     // With a capacity, the check of the room would analyze tables too.
     const setup = { ...shop.setup, application: statefulSet() };
     const site = await ChartSite.open(setup, await resources.directory());
@@ -67,7 +79,7 @@ async function prepare(format: Format) {
       },
     };
   }
-  return { resources, start, given };
+  return { start, startWithTmpdir, given };
 }
 
 async function define(format: Format) {
@@ -129,36 +141,57 @@ async function define(format: Format) {
 }
 
 async function defineFullDisk(format: Format) {
-  const { resources, start, given } = await prepare(format);
+  const { startWithTmpdir, given } = await prepare(format);
 
   test.each(['5m', '256k'])('with a tmpdir of %s, the dump is loaded again', async (size) => {
-    const small = await resources.directory();
-    const mount = ['-m', 'sh', '-c', `mount -t tmpfs -o size=${size} none "$0" && exec "$@"`, small];
-    // The statements that fill the tables would need the directory too.
-    const buffers = ['--binlog-cache-size=32M', '--sort-buffer-size=32M', '--tmp-table-size=64M'];
-    const server = await start([`--tmpdir=${small}`, ...buffers], {
-      ...resources,
-      start: (program, words) => resources.start('unshare', [...mount, program, ...words]),
-    });
+    const server = await startWithTmpdir(size);
     const shop = await given(server, [PLAIN, CHILD]);
     expect((await shop.restoresExactly()).output).toMatch(/loaded again.*ERROR/);
   });
 }
 
-async function defineReplica() {
-  const { start, given } = await prepare('mariadb');
+async function defineReplica(format: Format) {
+  const { start, startWithTmpdir, given } = await prepare(format);
 
-  test('a replica gets the same tables', async () => {
+  test('without room to sort, it follows the restore of large tables, also if it was disconnected', async () => {
     const primary = await start(['--log-bin=binlog', '--log-bin-trust-function-creators', '--server-id=1']);
-    const replica = await start(['--server-id=2']);
-    await replica.sql(`CHANGE MASTER TO MASTER_HOST = '127.0.0.1', MASTER_PORT = ${primary.port},
-      MASTER_USER = 'root', MASTER_PASSWORD = '${PASSWORD}'; START REPLICA`);
+    const replica = await startWithTmpdir('256k', ['--server-id=2', '--skip-log-bin']);
     // A replica disables the events that it receives.
     const shop = await given(primary, [PLAIN, CHILD], 'DROP EVENT nightly');
-    expect((await shop.restoresExactly()).late).toBe(2);
-    const position = await primary.sql('SELECT @@gtid_binlog_pos');
-    expect(await replica.sql(`SELECT master_gtid_wait('${position}', 120)`)).toBe('0');
-    expect(await shop.state(replica)).toEqual(await shop.state());
+    const source = `MASTER_HOST = '127.0.0.1', MASTER_PORT = ${primary.port}, MASTER_USER = 'root',
+      MASTER_PASSWORD = '${PASSWORD}', MASTER_SSL = ${format === 'mysql' ? 1 : 0}`;
+    const change = `CHANGE MASTER TO ${source}; START REPLICA`;
+    await replica.sql(
+      format === 'mysql'
+        ? change.replace('MASTER', 'REPLICATION SOURCE').replaceAll('MASTER', 'SOURCE')
+        : change,
+    );
+    let marks = 0;
+    async function expectFollowed() {
+      await primary.sql(`CREATE USER mark${++marks}`);
+      const error = await until(
+        'the replica catches up or stops',
+        async () => {
+          if (await replica.sql(`SELECT 1 FROM mysql.user WHERE user = 'mark${marks}'`)) return 'none';
+          return /Last_SQL_Error: (.+)/.exec(
+            await replica.sql('SHOW REPLICA STATUS', '-E', '--column-names'),
+          )?.[1];
+        },
+        180_000,
+      );
+      expect(error).toBe('none');
+      expect(await shop.state(replica)).toEqual(await shop.state());
+    }
+    await expectFollowed();
+    expect((await shop.restoresExactly()).late).toBe(0);
+    await expectFollowed();
+
+    // MySQL does not remember a replica, so only a user that cannot see any must assume one.
+    await primary.sql('/*!80000 REVOKE PROCESS ON *.* FROM app */');
+    await replica.sql('STOP REPLICA');
+    expect((await shop.restoresExactly()).late).toBe(0);
+    await replica.sql('START REPLICA');
+    await expectFollowed();
   });
 }
 
@@ -170,5 +203,6 @@ if (IS_LONG) {
   describeWith(MYSQL, 'keys after rows on MySQL', () => define('mysql'));
   describeWith([...MARIADB, ...root], 'a full disk on MariaDB', () => defineFullDisk('mariadb'));
   describeWith([...MYSQL, ...root], 'a full disk on MySQL', () => defineFullDisk('mysql'));
-  describeWith(MARIADB, 'keys after rows with a replica', defineReplica);
+  describeWith([...MARIADB, ...root], 'a replica of MariaDB', () => defineReplica('mariadb'));
+  describeWith([...MYSQL, ...root], 'a replica of MySQL', () => defineReplica('mysql'));
 }
