@@ -59,3 +59,16 @@ list_accounts() {
   { session_start '' && echo "SELECT concat($(quoted user), if($is_role, '', concat('@', $(quoted host))))
     FROM mysql.user"; } | client 2>error || printf '%s\n' "${account//\\/\\\\}"
 }
+
+# A role of MariaDB has only grants, and a login can lack the right to either statement, so errors are ignored.
+show_accounts() {
+  local name
+  {
+    session_start ''
+    echo 'SET sql_quote_show_create = ON /*!80017 , print_identified_with_as_hex = ON */;'
+    list_accounts | while IFS= read -r name; do
+      printf 'SHOW CREATE USER %b;\nSHOW GRANTS FOR %b;\n' "$name" "$name"
+    done
+    echo '/*M!101100 SHOW GRANTS FOR PUBLIC */;'
+  } | client --force 2>/dev/null || true
+}

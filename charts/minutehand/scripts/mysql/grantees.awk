@@ -1,12 +1,15 @@
 # Selects the accounts that have rights on a backup's databases, directly or through roles, and their own roles.
 #
-# Reads: the rows of SHOW CREATE USER and SHOW GRANTS with escapes, engine, and the databases in ./backed-up
+# Reads: the rows of SHOW CREATE USER and SHOW GRANTS with escapes, engine, and the databases in ./backed-up.
+# If `all` is set, it selects the other accounts too.
 # Leaves: these lines on standard output, with tabs between the fields, and still with the client's escapes:
 #   holder DB ACCOUNT            the account has rights on the database. A role of MariaDB has no host.
+#   unrelated ACCOUNT            the account has rights on none of the databases
 #   options ACCOUNT TEXT         the end of its CREATE USER, such as REQUIRE SSL
 #   privilege ACCOUNT STATEMENT  a grant on databases or their objects, or its default role
 #   member ACCOUNT ROLE STATEMENT
-#   global ACCOUNT STATEMENT     a grant that reaches the whole server
+#   denial ACCOUNT STATEMENT     a DENY of MariaDB
+#   global ACCOUNT STATEMENT     a grant that reaches the whole server, or a line that is not understood
 #   password ACCOUNT TEXT        its clause IDENTIFIED. No other line has a hash.
 
 BEGIN {
@@ -48,7 +51,7 @@ function includes(level, db, is_pattern,   i, c, pattern) {
 
 function read_user(   clause) {
   take("CREATE USER ")
-  account = take(ACCOUNT)
+  accounts[account = take(ACCOUNT)]
   while (rest != "" && rest !~ /^ (DEFAULT ROLE|REQUIRE|WITH MAX_|PASSWORD EXPIRE|ACCOUNT (UN)?LOCK)/) {
     clause = clause take(" '[^']*'| [^ ]*|[^ ]+")
   }
@@ -61,10 +64,17 @@ function read_user(   clause) {
   add("options", rest)
 }
 
-function read_grant(   head, tail, statement, level, is_pattern, db, role) {
-  head = take("(GRANT|REVOKE|SET DEFAULT ROLE) ([^`']|" NAME ")* (TO|FROM|FOR) ")
-  account = take(ACCOUNT)
-  if (account == "") return
+# The line belongs to the account of the line before it. Only a restore's messages use it, so it must have no hash.
+function read_unknown(   db) {
+  sub(/ (IDENTIFIED|USING) .*/, " ...")
+  add("global", $0)
+  for (db in databases) holds[db, account]
+}
+
+function read_grant(   head, grantee, tail, statement, level, is_pattern, db, role) {
+  head = take("(GRANT|DENY|REVOKE|SET DEFAULT ROLE) ([^`']|" NAME ")* (TO|FROM|FOR) ")
+  if (head == "" || (grantee = take(ACCOUNT "|PUBLIC")) == "") return read_unknown()
+  accounts[account = grantee]
   # MariaDB puts the hash after the account.
   tail = rest ~ / WITH GRANT OPTION/ ? " WITH GRANT OPTION" : rest ~ / WITH ADMIN OPTION/ ? " WITH ADMIN OPTION" : ""
   statement = head account tail
@@ -77,10 +87,13 @@ function read_grant(   head, tail, statement, level, is_pattern, db, role) {
       add("member", role OFS "GRANT " role " TO " account tail)
       take(",")
     }
-  } else if (take("GRANT ([^`]|" NAME ")* ON ([A-Z]+ )*") && head !~ /^GRANT PROXY / && (level = take(NAME)) != "") {
+  } else if (take("(GRANT|DENY) ([^`]|" NAME ")* ON ([A-Z]+ )*") && head !~ /^GRANT PROXY / && (level = take(NAME))) {
     is_pattern = rest ~ /^\.\* /
-    add(includes(level, "mysql", is_pattern) ? "global" : "privilege", statement)
+    add(head ~ /^DENY / ? "denial" : includes(level, "mysql", is_pattern) ? "global" : "privilege", statement)
     for (db in databases) if (includes(level, db, is_pattern)) holds[db, account]
+  } else if (head ~ /^DENY /) {
+    add("denial", statement)
+    denied[account]
   } else if (statement != "GRANT USAGE ON *.* TO " account) {
     add("global", statement)
     if (head ~ /^GRANT (.*, )?(ALL PRIVILEGES|SELECT|INSERT|UPDATE|DELETE)[, ]/)
@@ -108,12 +121,17 @@ function spread(from, to,   is_complete, key, pair, db) {
 END {
   spread(2, 1)
   spread(1, 2)
-  for (key in holds) {
-    split(key, pair, SUBSEP)
-    account = pair[2]
+  for (account in accounts) {
     if (account ~ BUILT_IN) continue
-    print "holder", pair[1], account
-    if (printed[account]++) continue
+    held = 0
+    # Every account has the rights of PUBLIC, and its denials.
+    for (db in databases) {
+      if (!((db, account) in holds || (db, "PUBLIC") in holds || (account == "PUBLIC" && account in denied))) continue
+      print "holder", db, account
+      held++
+    }
+    if (!held && !all) continue
+    if (!held) print "unrelated", account
     if (account in default_roles)
       add("privilege", "SET DEFAULT ROLE " default_roles[account] (engine == "mysql" ? " TO " : " FOR ") account)
     printf "%s", lines[account]

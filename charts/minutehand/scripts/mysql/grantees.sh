@@ -1,28 +1,20 @@
 # shellcheck shell=bash
-# Records the accounts that have rights on a backup's databases, as far as the login can read them.
+# Records the accounts that have rights on a backup's databases, or all if it has all databases, as far as the login
+# can read them.
 #
 # Reads: engine and the connection
 # Leaves: the facts that grantees.awk describes, and the hashes in PASSWORDS
 . "${0%/*}/../shared/accounts.sh"
 
-# A role of MariaDB has only grants, and a login can lack the right to either statement, so errors are ignored.
-show_accounts() {
-  local name
-  {
-    session_start ''
-    echo '/*!80017 SET print_identified_with_as_hex = ON */;'
-    list_accounts | while IFS= read -r name; do
-      printf 'SHOW CREATE USER %b;\nSHOW GRANTS FOR %b;\n' "$name" "$name"
-    done
-  } | client --force 2>/dev/null || true
-}
+read_accounts() { show_accounts | awk -v engine="$engine" -v all="$1" -f "${0%/*}/../mysql/grantees.awk"; } # ALL
 
 # The hashes stay in memory, until keep_passwords has them.
 describe_accounts() {
-  local identity=$1 lines line
+  local identity=$1 all=0 lines line
   shift
+  if selects_all; then all=1; fi
   printf '%s\n' "$@" >backed-up
-  lines=$(show_accounts | awk -v engine="$engine" -f "${0%/*}/../mysql/grantees.awk")
+  lines=$(read_accounts $all)
   printf '%s\n' "$lines" | sed -n '/^password\t/d; s/\t/ /; s/^./-- minutehand &/p' >>facts
   printf '%s\n' "$lines" | sed -n 's/^password\t//p' | while IFS= read -r line; do
     printf %s "$line" | base64 -w0 && echo

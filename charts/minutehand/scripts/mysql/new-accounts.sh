@@ -5,11 +5,9 @@
 #
 # Reads: databases, ./index, PASSWORDS and the connection. Statements have the client's escapes until they run.
 # Leaves: the accounts, and remarks with the statements that are left to the user
-. "${0%/*}/../shared/accounts.sh"
+. "${0%/*}/../mysql/existing-accounts.sh"
 
 MARK="SELECT ON \`$OWN\`.*"
-# MySQL spells these out.
-DEFAULT_OPTIONS='REQUIRE NONE|ACCOUNT UNLOCK|PASSWORD [A-Z]+( INTERVAL| CURRENT)? DEFAULT'
 # The accounts to complete, and those of them that this attempt has created.
 new_accounts=()
 created_accounts=()
@@ -49,7 +47,7 @@ print_creation() {
     echo "CREATE USER $name IDENTIFIED BY '...'$(indexed options "$name" | sed -E "s/ ($DEFAULT_OPTIONS)//g")"
   fi
   indexed member "$name" | cut -f 2
-  for kind in privilege global; do indexed $kind "$name"; done
+  for kind in privilege global denial; do indexed $kind "$name"; done
 }
 
 # The delimiter makes the client send both statements at once, so that a kill cannot come between them.
@@ -63,8 +61,6 @@ create_account() {
     created_accounts+=("$name")
     return
   fi
-  # Error 1396 tells a login that cannot list the accounts that this one exists.
-  if grep -q '^ERROR 1396' error; then return 0; fi
   # This login may create accounts, but not grant.
   if [ -s is-created ]; then drop_account "$name"; fi
   print_creation "$name" >>uncreated
@@ -80,15 +76,19 @@ is_harmless_role() {
   is_marked "$role" || [[ ! $grants =~ GRANT\ (\`|PROXY\ )|\ ON\ (\*|\`mysql\`|\`%\`)\. ]]
 }
 
+# Runs an account's statements of one kind, and prints those that fail.
+run_recorded() { # KIND ACCOUNT
+  local statement
+  indexed "$1" "$2" | while IFS= read -r statement; do administer "$statement" || printf '%s\n' "$statement"; done
+}
+
 # Prints the statements that fail, and those that it must not run.
 grant_privileges() {
   local name=$1 role statement
   indexed member "$name" | while IFS=$'\t' read -r role statement; do
     { is_harmless_role "$role" && administer "$statement"; } || printf '%s\n' "$statement"
   done
-  indexed privilege "$name" | while IFS= read -r statement; do
-    administer "$statement" || printf '%s\n' "$statement"
-  done
+  run_recorded privilege "$name"
 }
 
 # A view loads only if its definer may use what it selects. That right may come from a grant that cannot be made yet.
@@ -106,14 +106,17 @@ begin_accounts() {
   local db name names
   # That database has all accounts.
   if [ -f has-system ]; then return 0; fi
-  for db in "${databases[@]}"; do indexed holder "$db"; done | sort -u >holders
+  {
+    for db in "${databases[@]}"; do indexed holder "$db"; done
+    if [ "${DATABASE:-*}" = '*' ]; then indexed unrelated; fi
+  } | sort -u >holders
   [ -s holders ] || return 0
   mapfile -t names <holders
   list_accounts >present
   read_passwords
   for name in "${names[@]}"; do
-    if grep -qxFe "$name" present; then
-      if is_marked "$name"; then new_accounts+=("$name"); fi
+    if [ "$name" = PUBLIC ] || grep -qxFe "$name" present; then
+      if is_marked "$name"; then new_accounts+=("$name"); else printf '%s\n' "$name" >>existing; fi
     elif would_shadow "$name"; then
       print_creation "$name" >>uncreated
     else
@@ -131,21 +134,36 @@ drop_new_accounts() {
   for name in "${created_accounts[@]}"; do drop_account "$name"; done
 }
 
-# Prints the statement that sets the password, if that is left to the user. An account that was locked stays so.
+# Prints the denials of an account and its roles, and the memberships through which they reach it.
+print_denials() {
+  local name=$1 role statement
+  indexed denial "$name"
+  indexed member "$name" | while IFS=$'\t' read -r role statement; do
+    if is_role "$role" && print_denials "$role" | grep .; then printf '%s\n' "$statement"; fi
+  done
+}
+
+# Adds the statements that are left to the user to ./locked, or to ./undenied if the account lacks a denial.
+# An account that was locked stays so.
 open_account() {
-  local name=$1 options unlock=' ACCOUNT UNLOCK'
+  local name=$1 options unlock=' ACCOUNT UNLOCK' denials left=locked
   if is_role "$name"; then return 0; fi
   options=$(indexed options "$name")
+  if denials=$({ print_denials "$name" && print_denials PUBLIC; } | grep -xFf ungranted -f lacking); then
+    printf '%s\n' "$denials" >>undenied
+    left=undenied
+  fi
   if [[ $options == *' ACCOUNT LOCK'* ]]; then unlock=''; fi
+  options=${options/ ACCOUNT UNLOCK/}
   # The error of a statement with a hash can quote it.
   if [[ ${passwords[$name]+usable} ]] &&
     printf 'ALTER USER %b' "$name${passwords[$name]}$options" | sql 2>/dev/null; then
-    if [ -n "$unlock" ]; then administer "ALTER USER $name$unlock" || echo "ALTER USER $name$unlock"; fi
+    if [ -z "$unlock" ] || { [ -z "$denials" ] && administer "ALTER USER $name$unlock"; }; then return 0; fi
+    echo "ALTER USER $name$unlock" >>$left
     return
   fi
-  options=${options/ ACCOUNT UNLOCK/}
-  if [ -n "$options" ]; then administer "ALTER USER $name$options" || echo "ALTER USER $name$options"; fi
-  if [ -n "$unlock" ]; then echo "ALTER USER $name IDENTIFIED BY '...'$unlock"; fi
+  if [ -n "$options" ]; then administer "ALTER USER $name$options" || echo "ALTER USER $name$options" >>$left; fi
+  if [ -n "$unlock" ]; then echo "ALTER USER $name IDENTIFIED BY '...'$unlock" >>$left; fi
 }
 
 leave_to_user() {
@@ -161,25 +179,19 @@ finish_accounts() {
     change_loan REVOKE FROM "$name"
     grant_privileges "$name"
     indexed global "$name"
-    open_account "$name" >>locked
+    run_recorded denial "$name"
   done >ungranted
+  print_lacking_rights >lacking
   for name in "${new_accounts[@]}"; do
+    open_account "$name"
     administer "REVOKE $MARK FROM $name" || echo "REVOKE $MARK FROM $name" >>ungranted
   done
+  leave_to_user undenied warning 'New accounts are locked, because they lack a DENY that they had. Run:'
   leave_to_user locked warning 'New accounts are locked until you set their passwords:'
   leave_to_user ungranted warning 'New accounts lack global privileges, or others that the restore could not grant:'
-  leave_to_user uncreated warning 'The restore could not create accounts of the Backup. If they are missing, run:'
+  leave_to_user lacking warning 'Existing accounts lack grants or options that they had. Run what they need:'
+  leave_to_user uncreated warning 'The restore could not create or check accounts of the Backup. Run what is missing:'
   if [ ${#new_accounts[@]} != 0 ]; then
     remark note "The restore created these accounts: $(listed "$(printf '%s\n' "${new_accounts[@]}")")."
   fi
-}
-
-# A Backup of 0.11.0 or earlier has only the names of its users, and only an administrator can list the server's.
-warn_of_missing_users() {
-  local db missing
-  for db in "${databases[@]}"; do indexed grantee "$db"; done >grantees
-  [ -s grantees ] && format_rows '' %s 'SELECT user FROM mysql.user' >users 2>error || return 0
-  missing=$(sort -u grantees | grep -vxFf users) || return 0
-  remark warning "The server lacks these accounts, which had access at the time of the backup: $(listed "$missing")." \
-    'This Backup holds no accounts. Run CREATE USER and GRANT for those that you need.'
 }

@@ -110,10 +110,11 @@ print_trigger_trial() {
   echo "DROP TABLE $PROBE;"
 }
 
-# Prints a GRANT for each privilege on a single routine, which the server revokes when the routine is dropped.
+# Prints each GRANT and DENY on a single routine, which the server removes when the routine is dropped.
 # Only an administrator can read them. For another user, this prints nothing.
 print_routine_grants() {
-  local db=$1
+  local db=$1 line quoted
+  quoted=$(identifier "$db")
   sql_in "$db" "SELECT concat(
       'GRANT ', replace(proc_priv, 'Grant', 'GRANT OPTION'),
       ' ON ', p.routine_type, ' ', $(quoted db), '.', $(quoted p.routine_name),
@@ -122,4 +123,10 @@ print_routine_grants() {
       ON hex(concat(routine_schema, '.', lower(r.routine_name), r.routine_type))
       = hex(concat(db, '.', lower(p.routine_name), p.routine_type))
     WHERE hex(db) = hex(database()) AND proc_priv <> ''" 2>/dev/null || true
+  if [ "$engine" = mariadb ]; then
+    show_accounts | while IFS= read -r line; do
+      printf -v line %b "$line"
+      if [[ $line =~ ^DENY\ [A-Z,\ ]+\ ON\ [A-Z\ ]+"$quoted". ]]; then printf '%s;\n' "$line"; fi
+    done
+  fi
 }

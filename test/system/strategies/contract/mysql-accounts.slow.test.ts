@@ -1,4 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
@@ -67,8 +69,9 @@ async function define(format: Format) {
     expect(await fresh.sql('SELECT count(*) FROM shop.orders', ...loginOf(fresh, 'clerk').slice(0, -1))).toBe(
       '2',
     );
-    expect(await users()).not.toContain('stranger');
+    expect(await fresh.sql('SHOW GRANTS FOR stranger')).toBe(await source.sql('SHOW GRANTS FOR stranger'));
     expect(JSON.stringify([backup, result, site.backups()])).not.toMatch(HASH);
+    expect((await site.restoreNewest()).message).not.toContain('warning');
   });
 
   test.each(['an unencrypted Backup', 'another application', 'the same server'])(
@@ -103,6 +106,22 @@ async function define(format: Format) {
     expect(await logIn(fresh)).toBe('2');
   });
 
+  test('an existing account gets no grant, and the result has the statements that make it complete', async () => {
+    const { site } = await given('GRANT SELECT ON crm.* TO wiki');
+    await fresh.sql(
+      `CREATE USER wiki IDENTIFIED BY '${PASSWORD}'; GRANT ALL ON crm.* TO wiki; CREATE USER clerk`,
+    );
+    const { message } = await site.restoreNewest({ database: 'shop' });
+    await expect(logIn(fresh)).rejects.toThrow('denied');
+    expect(await users()).not.toContain('stranger');
+    const [, statements] = /Existing accounts lack.*?: (.*;)/.exec(message) ?? expect.fail(message);
+    expect(statements).not.toContain('crm');
+    await fresh.sql(statements, ...loginOf(fresh, 'root'));
+    expect(await logIn(fresh)).toBe('2');
+    expect(await fresh.sql('SHOW GRANTS FOR clerk')).toBe(await source.sql('SHOW GRANTS FOR clerk'));
+    expect((await site.restoreNewest()).message).not.toContain('warning');
+  });
+
   test('global privileges are printed and not granted, also for a definer and through a present role', async () => {
     const { site } = await given(`CREATE USER boss; GRANT SELECT, EXECUTE ON *.* TO boss;
       CREATE DEFINER = boss VIEW first AS SELECT twice(1) AS n; CREATE DEFINER = boss VIEW second AS SELECT * FROM first`);
@@ -112,6 +131,51 @@ async function define(format: Format) {
     expect(result.message).toMatch(/GRANT SELECT, EXECUTE ON \*\.\* TO `boss`.*GRANT `staff`.* TO `clerk`/);
     expect(await fresh.sql('SHOW GRANTS FOR boss')).toMatch(/^GRANT USAGE ON \*\.\* TO `boss`@`%`.*$/);
     expect(await fresh.sql('SHOW GRANTS FOR clerk')).not.toContain('staff');
+  });
+
+  test.runIf(format === 'mariadb')('a grant to PUBLIC is printed, and its readers come back', async () => {
+    const { site } = await given('GRANT SELECT ON shop.* TO PUBLIC');
+    await source.sql('REVOKE SELECT ON shop.* FROM PUBLIC');
+    expect((await site.restoreNewest({ database: 'shop' })).message).toContain(
+      'need: GRANT SELECT ON `shop`.* TO PUBLIC;',
+    );
+    expect(await users()).toMatch(/^(?!.*PUBLIC).*stranger/s);
+  });
+
+  // DENY needs MariaDB 13.1, so a client stands in for that server: it shows these lines, and can accept a DENY.
+  test.runIf(format === 'mariadb').each([
+    ['its own DENY that the server accepts', '`wiki`@`%`', true, []],
+    ['its own DENY that the server rejects', '`wiki`@`%`', false, ['wiki']],
+    ["a rejected DENY of its role's role", '`readers`', false, ['clerk']],
+  ])('with %s, a new account is open only if it has the DENY', async (_, grantee, isAccepted, locked) => {
+    const { site, on } = await given();
+    const [bin, denial] = [await resources.directory(), `DENY SELECT ON \`shop\`.\`orders\` TO ${grantee}`];
+    const use = async (server: Server, command: string) => {
+      await writeFile(join(bin, 'mariadb'), `#!/bin/bash\nset -o pipefail; PATH=${path}\n${command}`, {
+        mode: 0o755,
+      });
+      await site.use({ ...on(server), image: { path: `${bin}:${path}` } });
+    };
+    await use(
+      source,
+      `mariadb "$@" | sed -u '/^GRANT USAGE ON ... TO ${grantee}/a ${denial}\\nTHROTTLE 5 IDENTIFIED BY x'`,
+    );
+    succeeds(await site.take());
+    await use(
+      fresh,
+      isAccepted
+        ? `exec mariadb "$@" < <(while IFS= read -r line; do
+      if [[ $line = DENY* ]]; then echo "$line" >>${bin}/run; else printf '%s\\n' "$line"; fi; done; printf %s "$line")`
+        : 'exec mariadb "$@"',
+    );
+    const { ok, message } = await site.restoreNewest();
+    expect(ok, message).toBe(true);
+    expect(message).toContain('THROTTLE 5 ...;');
+    const found = await fresh.sql(`SELECT user FROM mysql.global_priv
+      WHERE user IN ('wiki', 'clerk') AND json_extract(priv, '$.account_locked') = true`);
+    expect(found).toBe(locked.join());
+    if (isAccepted) expect(readFileSync(join(bin, 'run'), 'utf8')).toBe(`${denial};\n`);
+    else expect(message).toContain(`Run: ${denial}; ALTER USER \`${found}\`@\`%\` ACCOUNT UNLOCK;`);
   });
 
   test('a login that may not create accounts gets their statements', async () => {

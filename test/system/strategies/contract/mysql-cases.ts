@@ -64,16 +64,19 @@ export async function describeMysql(format: Format) {
     await shop.sql(VISITS);
     const original = await shop.sql(VISITS_STATE);
     await shop.backUp();
+    expect(shop.site.newest().contents.uncertain).toBeUndefined();
     await shop.restoresExactly();
     expect(await shop.sql(VISITS_STATE)).toBe(original);
   });
 
-  test('an account that was dropped comes back with its grants, and logs in once its password is set', async () => {
-    const shop = await given();
+  test('a dropped account comes back with its grants and needs a password, and a revoked grant is printed', async () => {
+    const shop = await given('CREATE USER other; GRANT SELECT, INSERT ON shop.* TO other');
     const grants = await server.sql('SHOW GRANTS FOR app');
     await shop.backUp();
-    await server.sql('DROP USER app');
+    await server.sql('DROP USER app; REVOKE INSERT ON shop.* FROM other');
     const { message } = await shop.site.restoreNewest();
+    expect(message).toContain('Run what they need: GRANT SELECT, INSERT ON `shop`.* TO `other`@`%`;');
+    expect(await server.sql('SHOW GRANTS FOR other')).not.toContain('INSERT');
     await expect(shop.sql('DO 0', 'app')).rejects.toThrow();
     const [statement] = /ALTER USER .*?;/.exec(message) ?? expect.fail(message);
     await server.sql(statement.replace('...', () => PASSWORD));
