@@ -202,7 +202,10 @@ const DECIDING_VARIABLES = new Set([
 
 function decidesLogin(variable: Json): boolean {
   const name = nameOf(variable).replace(/_FILE$/, '');
-  const isReference = /^\$\(\w+\)$/.test(textAt(variable, 'value') ?? '');
+  const value = textAt(variable, 'value');
+  // Masking covers only a text under a name that ends in PASSWORD.
+  if (value === undefined || name === 'PGPASSWORD_SUPERUSER') return false;
+  const isReference = /^\$\(\w+\)$/.test(value);
   return isReference || DECIDING_VARIABLES.has(name) || /_ROOT_(PASSWORD|USER(NAME)?)$/.test(name);
 }
 

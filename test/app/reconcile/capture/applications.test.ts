@@ -39,7 +39,7 @@ async function expectCleanReplay(objects: readonly object[]): Promise<void> {
   const { code, stdout, stderr } = await runOnObjects(['capture'], objects, options);
   expect([code, stderr]).toEqual([0, expect.not.stringContaining('warning')]);
   expect(stdout).toContain('APP_KEY');
-  expect(stdout).not.toContain('canary');
+  expect(stdout).not.toMatch(/canary|424242/);
 }
 
 const SECRET = { name: 'APP_KEY', value: 'canary1' };
@@ -67,6 +67,7 @@ test.each([
     'mysql',
     { env: [SECRET, { name: 'PW', value: 'canary2' }, { name: 'MYSQL_ROOT_PASSWORD', value: '$(PW)' }] },
   ],
+  ['files', { env: [SECRET, { name: 'REDIS_PASSWORD', value: 424242 }] }],
 ])('an application of the format %s with written passwords shows none', async (format, fields) => {
   const spec = { template: { spec: { containers: [{ name: 'main', image: 'wiki:1', ...fields }] } } };
   const application = { apiGroup: 'apps', kind: 'Deployment', name: 'wiki' };
