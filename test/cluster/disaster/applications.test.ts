@@ -20,7 +20,7 @@ import { startNode } from './applications/node.ts';
 import { NODE_RED, nodeRed } from './applications/node-red.ts';
 import { radicale } from './applications/radicale.ts';
 import { synapse } from './applications/synapse.ts';
-import { startCluster } from './cluster.ts';
+import { BETWEEN_NIGHTS, startCluster } from './cluster.ts';
 
 const PYTHON = join(TOOLS, 'python-applications');
 const FIRST_ITEMS = ['first', 'second', 'third'];
@@ -75,7 +75,11 @@ async function startSite() {
 /** @param annotations further ones, by the name of their Plan */
 async function applyPlans(cluster, yaml: string, annotations = {}) {
   const plans = parseAllDocuments(yaml).map((one) => one.toJS());
-  for (const { metadata } of plans) Object.assign(metadata.annotations, annotations[metadata.name]);
+  for (const { metadata, spec } of plans) {
+    Object.assign(metadata.annotations, annotations[metadata.name]);
+    // The suggested hour may come before the first night, and both clusters would then run that slot.
+    spec.schedule.cron = BETWEEN_NIGHTS;
+  }
   await until('Plans are served', () => cluster.apply(plans).catch(() => undefined));
 }
 
@@ -174,7 +178,6 @@ function define() {
     const applications = [await gitea(resources), await radicale(python, resources)];
     const cluster = await firstCluster(applications);
     await applyPlans(cluster, (await cluster.complete('coverage --suggest')).stdout);
-    // Whether the suggested times come before the first night depends on the time of day.
     await cluster.complete(FIRST_BACKUPS);
     await cluster.work();
     expect(alertsOf(cluster)).toEqual([]);

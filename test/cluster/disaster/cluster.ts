@@ -21,6 +21,8 @@ const DAY = 86_400;
 const FIRST_SLOT = (Math.floor(Date.now() / 3_600_000) + 12) * 3600;
 
 export const NIGHTLY = `0 ${(FIRST_SLOT % DAY) / 3600} * * *`;
+/** Its first slot comes six hours after the first night. */
+export const BETWEEN_NIGHTS = `0 ${((FIRST_SLOT % DAY) / 3600 + 6) % 24} * * *`;
 
 const APPLICATIONS = [
   ['orders', 'postgres-17', 'POSTGRES_PASSWORD', { databases: 'app' }],
