@@ -1,5 +1,6 @@
 /** Compares two Backups of the class `files`. The alert, retention and `restore --lost` all decide from this. */
 
+import { unnamedExclusion } from '#backups/files/exclude.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import { sizeText } from '#core/text/size-text.ts';
 import { type ClaimState, claimStateOf, rowsIn, stateBefore } from './claim-state.ts';
@@ -104,7 +105,9 @@ export function excludesMore(
   { contents: earlier }: RestorePoint,
   { contents: later }: RestorePoint,
 ): boolean {
-  return (later?.excluded ?? []).some((pattern) => !earlier?.excluded?.includes(pattern));
+  // An imported Backup that is encrypted has only the checksums of its patterns.
+  const [before = [], after = []] = [earlier, later].map((one) => one?.excluded?.map(unnamedExclusion));
+  return after.some((pattern) => !before.includes(pattern));
 }
 
 /** @param next the later Backup, if it has followed the earlier one in a Plan's series */

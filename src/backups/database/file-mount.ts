@@ -12,7 +12,7 @@ import { itemsAt, memberAt, textAt, textMember, valueAt } from '#core/object/val
  */
 export type FileMount = 'directory' | 'file' | 'elsewhere' | 'none';
 
-function segmentsOf(path: string): readonly string[] {
+export function segmentsOf(path: string): readonly string[] {
   return path.split('/').filter((one) => one !== '' && one !== '.');
 }
 

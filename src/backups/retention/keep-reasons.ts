@@ -90,7 +90,11 @@ function keptAsNewest(group: Backups, { hasScheduledTests }: KeepContext): reado
   return [
     ['tested', [passed, tested]],
     // Later Backups with a warning, such as those from a stale standby, may have older or less data.
-    ['no-warning', [group.find(({ warnings }) => !warnings)]],
+    // If all have some warning, that still leaves the last one from before a database was damaged.
+    [
+      'no-warning',
+      [group.find(({ warnings }) => !warnings), group.find(({ contents }) => !contents?.missing?.length)],
+    ],
     ['comparison', COMPARISONS.map(({ appliesTo }) => group.find(appliesTo))],
   ];
 }

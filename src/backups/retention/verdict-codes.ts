@@ -31,7 +31,7 @@ export const KEEP_REASONS = {
   restore: 'a restore of the last week has used it, or has overwritten its data',
   manual: 'it is a manual Backup of the last week',
   tested: 'it has the latest restore test, or the latest that passed',
-  'no-warning': 'it is the newest without a warning',
+  'no-warning': 'it is the newest without a warning, or without missing data',
   comparison: 'without it, the remaining Backups would show a loss that never happened, or miss a real one',
   'no-replacement': 'no intact Backup replaces it',
   'shared-files': 'another Backup has the same files',

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { unnamedExclusion } from '#backups/files/exclude.ts';
 import { restorePointOf } from '#backups/restore/restore-point.ts';
 import { survivalOf } from '#backups/restore/survival.ts';
 import { alertOf } from '#test/backups/support/file-verdicts.ts';
@@ -225,3 +226,8 @@ test.each(['daily=2', 'daily=7,weekly=4,monthly=12'])(
     expect(alertOf(series)).toBe('dip');
   },
 );
+
+test("an imported Backup's checksum of a pattern explains no loss after it", () => {
+  const after = { count: 9, excluded: ['files cache'] };
+  expect(verdictsOf({ excluded: [unnamedExclusion('files cache')] }, after)).toEqual(['loss', 'shrunk']);
+});

@@ -295,6 +295,15 @@ test("the pods have the application's constraints, and a backup follows a runnin
   expect(backUp({ spec: { replicas: 1 } }).pod.affinity).toEqual({});
 });
 
+test('the pods learn the mount points within the claim, and a backup learns where the claim is mounted', () => {
+  const pod = mounting(mount('data'), { name: 'settings', mountPath: '/data/conf/$(app).ini' });
+  const started = [backUp({ pod }), restore({ pod })];
+  expect(started.map(({ variable }) => variable('MOUNT_POINTS'))).toEqual(
+    Array(2).fill('["conf/$$(app).ini"]'),
+  );
+  expect(JSON.parse(started[0].variable('CLAIM_MOUNTS'))).toEqual([{ mountPath: '/data', subPath: '' }]);
+});
+
 test("the class's settings change neither the group of the files, nor the Plan's user, nor what a restore repels", () => {
   const own = {
     securityContext: { runAsUser: 5, fsGroup: 5 },

@@ -77,6 +77,15 @@ const KEEPING = [
     (s) => s.annotate({ verify: '@weekly' }).nights(1, FAILED).nights(2),
   ],
   ['two failed tests', 'daily=1', '1:daily 3:daily', (s) => s.nights(1).nights(2, FAILED)],
+  [
+    'a lasting warning, and two incomplete Backups',
+    'daily=1',
+    '1:no-warning 3:daily',
+    (s) =>
+      s
+        .nights(1, { warnings: 'Slow.' })
+        .nights(2, { warnings: 'Slow.', contents: { databases: ['orders'], missing: ['Damaged.'] } }),
+  ],
   ['two warnings', 'daily=1', '1:no-warning 3:daily', (s) => s.nights(1).nights(2, { warnings: 'Stale.' })],
   [
     'three manual backups',

@@ -16,11 +16,14 @@ export const LIMITED_ROOT = [
 
 /**
  * Loaded into each program. It runs the shell command ACTION before a call of a function of `node:fs`: the one with the
- * number AT among those in CALLS, or each one without AT. FRAME is the pod's first process.
+ * number AT among those in CALLS, or each one without AT. FRAME is the pod's first process. IS_HURRIED lets
+ * a minute of waiting pass at once.
  */
 const HOOK = `
 const fs = require('node:fs');
-const { ACTION, AT, CALLS, COUNTER } = process.env;
+const { ACTION, AT, CALLS, COUNTER, IS_HURRIED } = process.env;
+let clock = 0;
+if (IS_HURRIED) performance.now = () => (clock += 20000);
 for (const name of CALLS.split(' ')) {
   const call = fs[name];
   fs[name] = (...words) => {

@@ -1,9 +1,22 @@
+import { lstatSync } from 'node:fs';
+import { join } from 'node:path';
 import { execa } from 'execa';
 import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
+import { UNPRIVILEGED } from '#test/cluster/backups/services.ts';
 import { IS_LONG, RANDOM_FACTOR } from '#test/support/test-length.ts';
-import { cancelAt, filesSteps, killAt } from './files-steps.ts';
-import { plant, TREES, type Tree, treeAt } from './files-tree.ts';
+import { cancelAt, filesSteps, killAt, LIMITED_ROOT } from './files-steps.ts';
+import {
+  aclFor,
+  addMountPoint,
+  detailsAt,
+  directoriesOf,
+  plant,
+  setAttribute,
+  TREES,
+  type Tree,
+  treeAt,
+} from './files-tree.ts';
 import { describeWith, suiteResources } from './pods.ts';
 
 const isExcluded = (path: string) => /(^|\/)(cache|x\.log)(\/|$)/.test(path);
@@ -35,19 +48,49 @@ describeWith(['tar', 'zstd'], 'random trees', async () => {
     return { dump, original };
   }
 
-  test('a Backup passes its test, and is restored exactly over any tree, and by tar', async () => {
-    const property = fc.asyncProperty(TREES, TREES, async (tree, other) => {
-      const { dump, original } = await backedUp(tree);
-      expect(await steps.test(dump, { env: { CHECK: 'true' } })).toMatchObject({ exitCode: 0 });
-      const [claim, empty] = [await claimWith(other), await claimWith([])];
-      const { outcome, message } = await steps.restore(dump, claim);
-      expect(outcome, message).toBe('restored');
-      expect(treeAt(claim)).toEqual(original);
-      await execa('tar', ['--zstd', '-xpf', dump, '-C', empty]);
-      expect(treeAt(empty)).toEqual(original);
-    });
-    await fc.assert(property, { numRuns: 3 * RANDOM_FACTOR, endOnFailure: true });
+  const IS_ROOT = UNPRIVILEGED.length > 0;
+  const MOUNTS = fc.array(fc.tuple(fc.nat(9), fc.constantFrom('mounted', 'mounted.ini', 'conf/app.ini')), {
+    maxLength: IS_ROOT ? 3 : 0,
   });
+
+  test.each([['a user', UNPRIVILEGED], ...(IS_ROOT ? [['root', LIMITED_ROOT]] : [])] as [string, string[]][])(
+    'as %s, a Backup passes its test, and is restored exactly over any tree, and by tar',
+    async (_, user) => {
+      const property = fc.asyncProperty(TREES, TREES, MOUNTS, async (tree, other, mounts) => {
+        const directories = directoriesOf(tree);
+        const points = mounts.map(([index, name]) => directories[index % directories.length] + name);
+        // The application has the same mounts on both claims.
+        const hasMount = ([name]: Tree[number]) => points.some((one) => one.startsWith(`${name}/`));
+        const [source, empty] = [await claimWith(tree), await claimWith([])];
+        const claim = await claimWith([...other.filter((one) => !hasMount(one)), ...tree.filter(hasMount)]);
+        for (const root of [source, claim]) for (const point of points) addMountPoint(root, point);
+        // The restored files must not inherit this.
+        setAttribute(claim, 'system.posix_acl_default', aclFor(7));
+        const inodes = () => points.map((one) => lstatSync(join(claim, one)).ino);
+        const [original, placeholders] = [detailsAt(source), inodes()];
+        const options = { user, env: { MOUNT_POINTS: JSON.stringify(points) } };
+
+        const { exitCode, message, dump } = await steps.backUp(source, options);
+        expect([exitCode, message.includes('warning')], message).toEqual([0, false]);
+        expect(detailsAt(source), 'a backup writes nothing into the claim').toEqual(original);
+        expect(await steps.test(dump, { env: { CHECK: 'true' } })).toMatchObject({ exitCode: 0 });
+        const restored = await steps.restore(dump, claim, options);
+        expect([restored.outcome, restored.message.includes('warning')], restored.message).toEqual([
+          'restored',
+          false,
+        ]);
+        expect([detailsAt(claim), inodes()]).toEqual([original, placeholders]);
+
+        // tar cannot give attributes to what is read-only, unless it is root.
+        const read = IS_ROOT ? detailsAt : treeAt;
+        await execa('tar', ['--zstd', ...(IS_ROOT ? ['--xattrs', '--acls'] : []), '-xpf', dump, '-C', empty]);
+        expect(Object.entries(read(empty))).toEqual(
+          Object.entries(read(source)).filter(([path]) => !points.includes(path)),
+        );
+      });
+      await fc.assert(property, { numRuns: 2 * RANDOM_FACTOR, endOnFailure: true });
+    },
+  );
 
   if (IS_LONG)
     test("what the Backup's or today's exclude matches stays as it is", async () => {

@@ -1,139 +1,241 @@
 // Turns the files into a tar archive: first the SQLite databases, so that no row refers to a file that it lacks.
-import { type BigIntStats, fstatSync, readlinkSync } from 'node:fs';
+import { type BigIntStats, fstatSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
-import { bytesAt, chunksOf, type OpenFile, openFile, sumOf } from '../files/bytes.ts';
-import { Census } from '../files/census.ts';
-import { type Path, shown } from '../files/paths.ts';
-import { COPY, type Copied, copyDatabase, hasSqliteHeader, LOG_SUFFIX, removeCopy } from '../files/sqlite.ts';
-import { isBusy, type Survey, stampOf } from '../files/survey.ts';
+import { type Attributes, attributesOf } from '../files/attributes.ts';
+import {
+  bytesAt,
+  chunksOf,
+  hasSqliteHeader,
+  type OpenFile,
+  openFile,
+  statOfOpen,
+  sumOf,
+} from '../files/bytes.ts';
+import { Census, isInUse } from '../files/census.ts';
+import type { Store } from '../files/copies.ts';
+import { type Extent, layoutOf } from '../files/holes.ts';
+import { directoriesIn, type Experience, type Listing, Listings } from '../files/listings.ts';
+import { DIRECTORY_STAMP, isBusy, type Kept, linkAt, READ_ATTEMPTS, stampOf } from '../files/moment.ts';
+import { childOf, type Path, pathOf, withoutLogSuffix } from '../files/paths.ts';
+import { COPY, type Copied, copyDatabase, removeCopy, versionOf } from '../files/sqlite.ts';
 import { CHUNK, END, type Header, headerBytes, padding, secondsText, TYPES } from '../files/tar.ts';
-import { type Found, reading, statOf, walk } from '../files/tree.ts';
-
-const READ_ATTEMPTS = 5;
-
-const statOfOpen = ({ fd }: OpenFile): BigIntStats => fstatSync(fd, { bigint: true });
+import { identityOf, mayHaveHoles, statOf } from '../files/tree.ts';
 
 /** Whether the file no longer starts with the bytes that were read. */
-function wasRewritten(file: OpenFile, before: BigIntStats, sum: number): boolean {
+function wasRewritten(file: OpenFile, before: BigIntStats, sum: () => number): boolean {
   const isQuiet = !isBusy(before) && stampOf(statOfOpen(file)) === stampOf(before);
-  return !isQuiet && sumOf(file, Number(before.size)) !== sum;
+  return !isQuiet && sumOf(file, Number(before.size)) !== sum();
+}
+
+interface Start {
+  readonly stat: BigIntStats;
+  readonly start: Buffer;
+  readonly isWhole: boolean;
 }
 
 /** Reads the start of a file. That is all of a small one, which can be read again until it holds still. */
-function readStart(file: OpenFile): { stat: BigIntStats; start: Buffer; isWhole: boolean } {
+function readStart(file: OpenFile): Start {
   for (let attempt = 1; ; attempt++) {
     const stat = statOfOpen(file);
     const start = bytesAt(file, 0, stat.isFile() ? Math.min(CHUNK, Number(stat.size)) : 0);
-    const isWhole = start.length === Number(stat.size) && !wasRewritten(file, stat, crc32(start));
+    const isWhole = start.length === Number(stat.size) && !wasRewritten(file, stat, () => crc32(start));
     if (isWhole || stat.size > CHUNK || attempt === READ_ATTEMPTS) return { stat, start, isWhole };
   }
+}
+
+function startOfCopy(file: OpenFile, stat: BigIntStats): Start {
+  const start = bytesAt(file, 0, Math.min(CHUNK, Number(stat.size)));
+  return { stat, start, isWhole: start.length === Number(stat.size) };
+}
+
+/** The header has promised these bytes, so zeros replace those that the file no longer has. */
+function* bytesIn(
+  file: OpenFile,
+  extents: readonly Extent[],
+): Generator<Buffer, { sum: number; isShort: boolean }> {
+  let [sum, isShort] = [0, false];
+  for (const [from, to] of extents) {
+    let left = to - from;
+    for (const chunk of chunksOf(file, to, from)) {
+      [sum, left] = [crc32(chunk, sum), left - chunk.length];
+      yield chunk;
+    }
+    isShort ||= left > 0;
+    for (; left > 0; left -= CHUNK) yield Buffer.alloc(Math.min(left, CHUNK));
+  }
+  return { sum, isShort };
+}
+
+const keptAttributes = (kept: Kept | undefined, file: Path | number): Attributes | undefined =>
+  kept ? kept.attributes : attributesOf(file);
+
+/** Deleting a file that is held open changes its stamp, but not its bytes. */
+function isAsListed(now: BigIntStats | undefined, stamp: number, kept: Kept | undefined): boolean {
+  if (now === undefined || stampOf(now) === stamp) return now !== undefined;
+  if (kept?.file === undefined) return false;
+  return now.nlink < kept.stat.nlink && now.mtimeNs === kept.stat.mtimeNs && now.size === kept.stat.size;
 }
 
 export class Archive {
   /** The databases that are in the archive without their logs. */
   readonly databases = new Map<Path, Copied>();
-  readonly damaged = new Set<Path>();
+  /** The databases that are stored as ordinary files, with their logs. */
+  readonly uncopied = new Map<Path, 'locked' | 'damaged' | 'damaged in use'>();
+  /** The databases that were written while the databases were copied. */
+  writtenDatabases: readonly Path[] = [];
+  /** The quiet entries that have changed or vanished since their moment. */
+  readonly changed: Path[] = [];
+  /** The same for the busy files that had no room for a copy. */
+  readonly changedWithoutCopy: Path[] = [];
+  /** The files that were rewritten while they were streamed. */
   readonly rewritten: Path[] = [];
   readonly devices: Path[] = [];
   readonly census = new Census();
+  readonly listings: Listings;
+  /** The lengths of the files, and the same without their holes. */
   bytes = 0;
+  storedBytes = 0;
   /** The first name of each file that has several. */
-  readonly #names = new Map<bigint, Path>();
-  readonly #survey: Survey;
+  readonly #names = new Map<string, Path>();
+  readonly #store: Store;
+  #root: Header | undefined;
 
-  constructor(survey: Survey) {
-    this.#survey = survey;
+  constructor(store: Store, isExcluded: (path: Path) => boolean, earlier?: Experience) {
+    this.#store = store;
+    this.listings = new Listings(store, (path) => isExcluded(path) || this.#isOfDatabase(path), earlier);
   }
 
-  isOfDatabase(path: Path): boolean {
-    return this.databases.has(path) || this.databases.has(path.replace(LOG_SUFFIX, ''));
+  #isOfDatabase(path: Path): boolean {
+    if (this.databases.size === 0) return false;
+    return (
+      (this.databases.has(path) || this.databases.has(withoutLogSuffix(path))) &&
+      statOf(path)?.isFile() !== false
+    );
   }
 
-  async *pieces(isExcluded: (path: Path) => boolean): AsyncGenerator<Buffer> {
-    for (const path of this.#survey.databases) yield* this.#database(path);
-    for (const found of walk(isExcluded)) {
-      const { path, stat } = found;
-      if (stat.isFile() && this.isOfDatabase(path)) continue;
-      const other = stat.isFile() ? this.#hardLink(found) : this.#special(found);
-      if (other) yield other;
-      else if (stat.isFile()) yield* this.#file(path);
+  /** @param warning gives what a restore test has to say, once all files are read */
+  async *pieces(databases: readonly Path[], warning: () => string): AsyncGenerator<Buffer> {
+    const versions = databases.map(versionOf);
+    for (const path of databases) yield* this.#database(path);
+    this.writtenDatabases = databases.filter((path, index) => versionOf(path) !== versions[index]);
+    await this.listings.list('.');
+    const pending = ['.'];
+    for (let directory = pending.pop(); directory !== undefined; directory = pending.pop()) {
+      const listing = await this.listings.take(directory);
+      const header = listing && this.#other(directory, DIRECTORY_STAMP, listing.kept?.get('.'));
+      if (listing === undefined) this.changed.push(directory);
+      if (listing === undefined || header === undefined) continue;
+      yield header;
+      // The files of a directory are read in one go, which gives them the least time to change.
+      yield* this.#entries(directory, listing);
+      for (const path of directoriesIn(directory, listing)) pending.push(path);
     }
+    const comment = pathOf(warning());
+    if (comment && this.#root) yield headerBytes({ ...this.#root, comment });
     yield END;
   }
 
-  #header({ path, stat }: Found, type: string, more: Partial<Header> = {}): Buffer {
+  async *#entries(directory: Path, { names, stamps, kept: all }: Listing): AsyncGenerator<Buffer> {
+    for (const [index, name] of names.entries()) {
+      const [path, stamp = DIRECTORY_STAMP, kept] = [childOf(directory, name), stamps[index], all?.get(name)];
+      const other = stamp < 0 && this.#other(path, stamp, kept);
+      if (other) yield other;
+      else if (stamp > 0 && !this.#isOfDatabase(path))
+        for (const piece of this.#file(path, stamp, kept)) {
+          if (piece === 'database') yield* this.#database(path);
+          else yield piece;
+        }
+      this.#store.close(kept?.file);
+      this.#store.remove(kept?.copy);
+    }
+  }
+
+  #header(path: Path, stat: BigIntStats, type: string, more: Partial<Header>): Buffer {
     const [mode, uid, gid] = [Number(stat.mode) & 0o7777, Number(stat.uid), Number(stat.gid)];
     if (type === TYPES.file || type === TYPES.hardLink) {
       this.census.add(stat, this.databases.get(path));
-      this.bytes += more.size ?? 0;
+      this.bytes += more.sparseSize ?? more.size ?? 0;
+      this.storedBytes += more.size ?? 0;
     }
-    if (type === TYPES.file && stat.nlink > 1n) this.#names.set(stat.ino, path);
-    return headerBytes({ path, type, mode, uid, gid, size: 0, mtime: secondsText(stat.mtimeNs), ...more });
+    if (type === TYPES.file && stat.nlink > 1n) this.#names.set(identityOf(stat), path);
+    const header = { path, type, mode, uid, gid, size: 0, mtime: secondsText(stat.mtimeNs), ...more };
+    if (path === '.') this.#root = header;
+    return headerBytes(header);
   }
 
-  #hardLink(found: Found): Buffer | undefined {
-    const link = found.stat.nlink > 1n ? this.#names.get(found.stat.ino) : undefined;
+  /** The name under which the archive already has this file. */
+  #firstName(stat: BigIntStats): Path | undefined {
+    const name = stat.nlink > 1n ? this.#names.get(identityOf(stat)) : undefined;
+    const first = name === undefined ? undefined : statOf(name);
     // A new file can get the number of a deleted one.
-    if (link === undefined || statOf(link)?.ino !== found.stat.ino) return undefined;
-    return this.#header(found, TYPES.hardLink, { link });
+    return first && identityOf(first) === identityOf(stat) ? name : undefined;
   }
 
-  /** A socket means nothing without its program. */
-  #special(found: Found): Buffer | undefined {
-    const { path, stat } = found;
-    if (stat.isDirectory()) return this.#header(found, TYPES.directory);
-    if (stat.isFIFO()) return this.#header(found, TYPES.pipe);
+  /** The header of an entry that is no file. A socket means nothing without its program. */
+  #other(path: Path, stamp: number, kept: Kept | undefined): Buffer | undefined {
+    const stat = kept?.stat ?? statOf(path);
+    if (!isAsListed(stat, stamp, kept)) this.changed.push(path);
+    if (stat === undefined || stat.isDirectory() !== (stamp === DIRECTORY_STAMP)) return undefined;
+    const type = stat.isFIFO() ? TYPES.pipe : stat.isDirectory() && TYPES.directory;
+    if (type) return this.#header(path, stat, type, { attributes: keptAttributes(kept, path) });
     if (stat.isBlockDevice() || stat.isCharacterDevice()) this.devices.push(path);
-    const link = stat.isSymbolicLink() ? reading(path, (file) => readlinkSync(file, 'latin1')) : undefined;
-    return link === undefined ? undefined : this.#header(found, TYPES.link, { link });
+    const link = stat.isSymbolicLink() ? (kept?.link ?? linkAt(path)) : undefined;
+    return link === undefined ? undefined : this.#header(path, stat, TYPES.link, { link });
   }
 
   async *#database(path: Path): AsyncGenerator<Buffer> {
     const stat = statOf(path);
-    // The walk adds a further name of the same file.
-    if (stat === undefined || this.databases.has(this.#names.get(stat.ino) ?? '')) return;
+    // A further name of the same file becomes a hard link.
+    if (stat === undefined || this.#firstName(stat) !== undefined) return;
+    const attributes = attributesOf(path);
     const copied = await copyDatabase(path);
-    if (copied?.damage && copied.hadLog)
-      throw new Error(
-        `The database ${shown(path)} is damaged: ${copied.damage}. Repair or restore it, or add it to the Plan's parameter exclude.`,
-      );
-    if (copied?.damage) this.damaged.add(path);
-    else if (copied) {
+    if (copied === 'locked') this.uncopied.set(path, copied);
+    else if (copied !== 'vanished' && copied.damage)
+      this.uncopied.set(path, isInUse(stat, copied.hadLog) ? 'damaged in use' : 'damaged');
+    else if (copied !== 'vanished') {
       using copy = openFile(COPY) as OpenFile;
       const { size } = fstatSync(copy.fd);
       this.databases.set(path, copied);
-      yield this.#header({ path, stat }, TYPES.file, {
-        size,
-        comment: copied.hadLog ? 'integrity_check' : 'quick_check',
-      });
+      yield this.#header(path, stat, TYPES.file, { size, attributes, comment: 'quick_check' });
       yield* chunksOf(copy, size);
       yield padding(size);
     }
     removeCopy();
   }
 
-  async *#file(path: Path): AsyncGenerator<Buffer> {
-    using file = openFile(path);
-    if (file === undefined) return;
-    const { stat, start, isWhole } = readStart(file);
-    if (!stat.isFile()) return;
-    // This one is newer than the survey, or does not consist of whole pages.
-    if (hasSqliteHeader(start) && !this.damaged.has(path)) {
-      yield* this.#database(path);
-      if (!this.damaged.has(path)) return;
+  /** Yields `database` for one that is newer than the survey, or does not consist of whole pages. */
+  *#file(path: Path, stamp: number, kept: Kept | undefined): Generator<Buffer | 'database'> {
+    using opened = kept?.file ? undefined : openFile(kept?.copy?.path ?? path);
+    const file = kept?.file ?? opened;
+    const read = file && (kept?.copy ? startOfCopy(file, kept.stat) : readStart(file));
+    const changed = kept?.isBusy ? this.changedWithoutCopy : this.changed;
+    if (!isAsListed(read?.stat, stamp, kept)) changed.push(path);
+    if (!file || !read?.stat.isFile()) return;
+    const link = this.#firstName(read.stat);
+    if (link !== undefined) return yield this.#header(path, read.stat, TYPES.hardLink, { link });
+    if (hasSqliteHeader(read.start) && !this.uncopied.has(path)) {
+      yield 'database';
+      if (this.databases.has(path)) return;
     }
-    const size = Number(stat.size);
-    yield this.#header({ path, stat }, TYPES.file, { size });
-    let [sum, left] = [0, size];
-    for (const chunk of isWhole ? [start] : chunksOf(file, size)) {
-      [sum, left] = [crc32(chunk, sum), left - chunk.length];
-      yield chunk;
-    }
-    if (!isWhole && (left > 0 || wasRewritten(file, stat, sum))) this.rewritten.push(path);
-    // The header has promised more bytes than the file still has.
-    for (; left > 0; left -= CHUNK) yield Buffer.alloc(Math.min(left, CHUNK));
+    yield* this.#content(path, file, read, kept?.copy && kept);
+  }
+
+  *#content(
+    path: Path,
+    file: OpenFile,
+    { stat, start, isWhole }: Start,
+    copied: Kept | undefined,
+  ): Generator<Buffer> {
+    const length = Number(stat.size);
+    const attributes = keptAttributes(copied, file.fd);
+    const layout = mayHaveHoles(stat) ? layoutOf(file, length) : undefined;
+    const extents: readonly Extent[] = layout?.extents ?? [[0, length]];
+    const size = extents.reduce((sum, [from, to]) => sum + to - from, layout?.map.length ?? 0);
+    yield this.#header(path, stat, TYPES.file, { size, attributes, sparseSize: layout && length });
+    if (isWhole && !layout) return yield* [start, padding(size)];
+    if (layout) yield layout.map;
+    const { sum, isShort } = yield* bytesIn(file, extents);
     yield padding(size);
-    const seen = this.#survey.seen.get(path);
-    if (seen?.stamp === stampOf(stat)) seen.sum ??= sum;
+    if (!copied && (isShort || wasRewritten(file, stat, () => layout?.sum ?? sum))) this.rewritten.push(path);
   }
 }

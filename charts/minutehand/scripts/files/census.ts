@@ -14,6 +14,10 @@ interface Database {
   readonly schema: string;
 }
 
+export function isInUse({ mtimeMs }: BigIntStats, hadLog: boolean): boolean {
+  return hadLog || Date.now() / 1000 - secondsOf(mtimeMs) <= IN_USE_SECONDS;
+}
+
 export class Census {
   count = 0;
   #sqlite = 0;
@@ -24,7 +28,8 @@ export class Census {
   /** A copy of a database has the same schema, so deleting the copy changes nothing. */
   readonly #schemasInUse = new Set<string>();
 
-  add({ mtimeMs, ctimeMs }: BigIntStats, database?: Database): void {
+  add(stat: BigIntStats, database?: Database): void {
+    const { mtimeMs, ctimeMs } = stat;
     const written = secondsOf(mtimeMs);
     this.count++;
     this.#oldest = Math.min(this.#oldest, written);
@@ -34,8 +39,7 @@ export class Census {
       return;
     }
     this.#sqlite++;
-    if (database.hadLog || Date.now() / 1000 - written <= IN_USE_SECONDS)
-      this.#schemasInUse.add(database.schema);
+    if (isInUse(stat, database.hadLog)) this.#schemasInUse.add(database.schema);
   }
 
   /** The member `files` of the Backup's contents. */

@@ -14,5 +14,8 @@ if [ -s counts ]; then record_tallies cat counts; fi
 born=$(stat -c %.9W "$DATA_DIRECTORY" | tr -dc 0-9)
 case $born in [1-9]*) record identity "$born" ;; esac
 
+# The record of an encrypted Backup gets this version.
+grep -E '^(files|liveBytes|tallies|identity) ' "$CONTENTS" >>"$CONTENTS.unnamed"
+
 # If this container is root, the one that packs and uploads the dump is another user.
 chmod a+rw ../partial

@@ -10,12 +10,15 @@ step() { run_node "${0%/*}/../files/restore.ts" "$1"; }
 
 WORK=$DATA_PATH/.minutehand-restore
 MIXED='Old and new files may be mixed, so keep the application stopped. Run the restore again.'
+ERASING='Some of the old files may have been erased. Run the restore again.'
 ERASED='The old files were erased. Run the restore again.'
 
 # command/restore.sh has compared the path with the Backup's, and printed it.
 resolve_destination() { :; }
 
 stage_without_swap() { if [ -e must-erase ]; then stage partly-changed "$ERASED"; else stage unchanged; fi; }
+
+report_erasure() { if [ ! -e must-erase ]; then stage unchanged; fi; }
 
 put_back() {
   if [ -e "$WORK/swapped" ]; then
@@ -44,8 +47,11 @@ check_destination() {
 
 load_backup() {
   if [ -e must-erase ]; then
-    stage_without_swap
+    on_failure report_erasure
+    stage partly-changed "$ERASING"
     step erase
+    on_failure :
+    stage_without_swap
   fi
 
   # Killed here: the next attempt removes what was unpacked.

@@ -1,6 +1,6 @@
 // Runs a step, and turns its failure into the one line that becomes the pod's message.
 //
-// Reads: DATA_DIRECTORY, DATA_PATH
+// Reads: DATA_DIRECTORY, DATA_PATH and IS_USER_GUESSED
 import { existsSync, lstatSync, realpathSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { onDisk, type Path, shown } from '../files/paths.ts';
@@ -25,10 +25,11 @@ export function unless<T>(codes: readonly string[], call: () => T): T | undefine
 export function denial(verb: string, path: Path): string {
   const stat = unless(['EACCES'], () => lstatSync(onDisk(path)));
   if (stat === undefined) return denial('enter', dirname(path));
-  return (
-    `User ${process.getuid?.()} cannot ${verb} ${shown(path)} (owner ${stat.uid}, mode ${(stat.mode & 0o7777).toString(8)}). ` +
-    "Set the Plan's parameter runAsUser to the application's user, or add the path to its parameter exclude."
-  );
+  const denied = `User ${process.getuid?.()} cannot ${verb} ${shown(path)} (owner ${stat.uid}, mode ${(stat.mode & 0o7777).toString(8)}).`;
+  // No user of the application can write a directory of root's, unless the application is root.
+  if (path === '.' && verb === 'write' && (stat.uid === 0 || !process.env.IS_USER_GUESSED))
+    return `${denied} Set the Plan's parameter path to the directory in which the application writes.`;
+  return `${denied} Set the Plan's parameter runAsUser to the application's user, or add the path to its parameter exclude.`;
 }
 
 export function remark(kind: 'warning' | 'note', text: string): void {

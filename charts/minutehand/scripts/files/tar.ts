@@ -1,8 +1,9 @@
 // Writes the headers of a POSIX tar archive, and reads such an archive or one of GNU tar.
-// tar itself cannot take a file's name from one place and its bytes from another, as the copy of a database needs.
+// tar itself is not the writer, because the archive is streamed from copies and from files that are held open.
 import { createReadStream, openSync, readSync } from 'node:fs';
 import { pipeline } from 'node:stream';
 import { createGunzip, createZstdDecompress } from 'node:zlib';
+import { ACLS, type Attributes, aclText, isKept } from '../files/attributes.ts';
 import { ancestorsOf, type Path, shown } from '../files/paths.ts';
 
 export const TYPES = {
@@ -20,25 +21,39 @@ export interface Header {
   readonly mode: number;
   readonly uid: number;
   readonly gid: number;
+  /** The bytes in the archive. */
   readonly size: number;
+  /** The length of a file with holes. Its bytes in the archive start with their map, as in GNU tar's format 1.0. */
+  readonly sparseSize?: number | undefined;
   /** Seconds, with up to nine decimals. */
   readonly mtime: string;
   readonly link?: Path | undefined;
-  /** Other programs ignore it. A database has the pragma that checks it, and the manifest has its JSON. */
+  readonly attributes?: Attributes | undefined;
+  /**
+   * Other programs ignore it. A database has the pragma that checks it, and the manifest has its JSON. A last entry for
+   * "." has the warning of an uncertain Backup.
+   */
   readonly comment?: string | undefined;
 }
 
 /** What a Backup says about itself. An archive of plain tar has none. */
 export interface Manifest {
+  /** Absent in 0.12.0, where a pattern with a final slash matched files too. */
+  readonly version?: 2;
   readonly exclude: readonly string[];
   /** The room that the files take. */
   readonly room: number;
+  readonly inodes?: number;
+  /** Whether a file without extended attributes in the archive had none on the claim. */
+  readonly hasAttributes?: boolean;
   /** Why the backup's user could not restore the files. */
   readonly obstacle?: string | undefined;
 }
 
+const XATTR = 'SCHILY.xattr.';
 const BLOCK = 512;
 export const CHUNK = 1 << 18;
+const MAX_HEADER = 1 << 24;
 export const END = Buffer.alloc(2 * BLOCK);
 
 export function padding(size: number): Buffer {
@@ -84,16 +99,31 @@ function extension(type: string, records: string, spare: number): Buffer {
   return bytes;
 }
 
+/** `tar --acls` reads an ACL only as text. */
+function attributeRecords([name, value]: readonly [string, string]): string {
+  const record = paxRecord(XATTR + name.replace(/[%=]/g, encodeURIComponent), value);
+  const kind = ACLS.get(name);
+  return kind ? record + paxRecord(`SCHILY.acl.${kind}`, aclText(value)) : record;
+}
+
 export function headerBytes(header: Header): Buffer {
-  const { path, link = '', uid, gid, size, mtime, comment } = header;
+  const { path, link = '', uid, gid, size, sparseSize, mtime, comment, attributes } = header;
   let records = paxRecord('mtime', mtime);
-  if (path.length > 100) records += paxRecord('path', path);
+  if (sparseSize !== undefined)
+    for (const [key, value] of Object.entries({ major: 1, minor: 0, name: path, realsize: sparseSize }))
+      records += paxRecord(`GNU.sparse.${key}`, value);
+  else if (path.length > 100) records += paxRecord('path', path);
+  if (attributes) records += Object.entries(attributes).map(attributeRecords).join('');
   if (link.length > 100) records += paxRecord('linkpath', link);
   if (!fits(Math.max(uid, gid), 7)) records += paxRecord('uid', uid) + paxRecord('gid', gid);
   if (!fits(size, 11)) records += paxRecord('size', size);
   if (comment) records += paxRecord('comment', comment);
   const bytes = extension('x', records, BLOCK);
-  writeBlock(bytes.subarray(-BLOCK), header);
+  // A program that does not know the map must not take it for the file.
+  writeBlock(
+    bytes.subarray(-BLOCK),
+    sparseSize === undefined ? header : { ...header, path: `GNUSparseFile.0/${path}` },
+  );
   return bytes;
 }
 
@@ -189,7 +219,8 @@ function extendedFields(type: string, data: Buffer): Fields {
   for (let text = data.toString('latin1'); /^\d/.test(text);) {
     const length = Number.parseInt(text, 10);
     const [, key, value] = /^\d+ ([^=]+)=(.*)\n$/s.exec(text.slice(0, length)) ?? [];
-    if (key === undefined || key.startsWith('GNU.sparse')) throw damaged('it has an unknown header');
+    if (key === undefined || /^GNU\.sparse\.(?!major|minor|name|realsize)/.test(key))
+      throw damaged('it has an unknown header');
     fields[key] = value;
     text = text.slice(length);
   }
@@ -203,12 +234,22 @@ function normalized(path: Path): Path {
   return names.join('/') || '.';
 }
 
+function attributesIn(fields: Fields): Attributes | undefined {
+  let attributes: Attributes | undefined;
+  for (const key in fields) {
+    const name = key.startsWith(XATTR) ? key.slice(XATTR.length).replace(/%25|%3D/g, decodeURIComponent) : '';
+    if (isKept(name)) attributes = { ...attributes, [name]: fields[key] ?? '' };
+  }
+  return attributes;
+}
+
 function headerIn(block: Buffer, fields: Fields): Header {
   const type = textAt(block, 156, 1) || TYPES.file;
   const prefix = textAt(block, 257, 6) === 'ustar' ? textAt(block, 345, 155) : '';
+  const sparseSize = fields['GNU.sparse.realsize'];
   const link = fields.linkpath ?? textAt(block, 157, 100);
   return {
-    path: normalized(fields.path ?? `${prefix}/${textAt(block, 0, 100)}`),
+    path: normalized(fields['GNU.sparse.name'] ?? fields.path ?? `${prefix}/${textAt(block, 0, 100)}`),
     type,
     mode: numberAt(block, 100, 8) & 0o7777,
     uid: Number(fields.uid ?? numberAt(block, 108, 8)),
@@ -217,6 +258,8 @@ function headerIn(block: Buffer, fields: Fields): Header {
     mtime: fields.mtime ?? `${numberAt(block, 136, 12)}`,
     link: type === TYPES.hardLink ? normalized(link) : link,
     comment: fields.comment,
+    attributes: attributesIn(fields),
+    sparseSize: sparseSize === undefined || type !== TYPES.file ? undefined : Number(sparseSize),
   };
 }
 
@@ -228,7 +271,7 @@ async function readHeader(input: Input, fields: Fields = {}): Promise<Header | u
   const type = textAt(block, 156, 1);
   if (!/[xgLK]/.test(type)) return headerIn(block, fields);
   const size = numberAt(block, 124, 12);
-  if (size < 0 || size > CHUNK) throw damaged('a header is too long');
+  if (size < 0 || size > MAX_HEADER) throw damaged('a header is too long');
   const data = await input.exactly(size + padding(size).length);
   const more = { ...fields, ...extendedFields(type, data.subarray(0, size)) };
   return type === TYPES.manifest ? headerIn(block, more) : readHeader(input, more);

@@ -3,23 +3,21 @@
 // Reads: DUMP and CHECK
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, mkdirSync } from 'node:fs';
-import { shown } from '../files/paths.ts';
+import { onDisk, shown } from '../files/paths.ts';
 import { COPY, inspectCopy, removeCopy } from '../files/sqlite.ts';
-import { runStep } from '../files/step.ts';
+import { remark, runStep } from '../files/step.ts';
 import { type Header, manifestIn, readArchive } from '../files/tar.ts';
 import { removeTree } from '../files/tree.ts';
 import { unpack } from '../files/unpack.ts';
 
 const { DUMP = '', CHECK } = process.env;
 
-function pragmaOf(header: Header | undefined): 'quick_check' | 'integrity_check' | undefined {
-  return (['quick_check', 'integrity_check'] as const).find((one) => one === header?.comment);
-}
+const isDatabase = (header: Header | undefined): boolean =>
+  /^(quick|integrity)_check$/.test(header?.comment ?? '');
 
 function checkDatabase(header: Header | undefined): void {
-  const pragma = pragmaOf(header);
-  if (header === undefined || pragma === undefined) return;
-  const { damage } = inspectCopy(pragma);
+  if (header === undefined || !isDatabase(header)) return;
+  const { damage } = inspectCopy();
   if (damage) throw new Error(`The database ${shown(header.path)} in the Backup is damaged: ${damage}`);
   removeCopy();
 }
@@ -30,16 +28,20 @@ async function checkArchive(): Promise<void> {
     if (!Buffer.isBuffer(item)) {
       checkDatabase(current);
       current = item;
+      if (item.path === '.' && item.comment) remark('warning', onDisk(item.comment).toString());
       const obstacle = manifestIn(item)?.obstacle;
       if (obstacle) throw new Error(`A restore would fail. ${obstacle}`);
-    } else if (pragmaOf(current)) appendFileSync(COPY, item);
+    } else if (isDatabase(current)) appendFileSync(COPY, item);
   }
   checkDatabase(current);
 }
 
 async function runCheck(command: string): Promise<void> {
   mkdirSync('files/new', { recursive: true });
-  await unpack(DUMP, 'files');
+  await unpack(DUMP, {
+    placeOf: (path) => (path === '.' ? 'files/new' : `files/new/${path}`),
+    work: 'files',
+  });
   // The output may quote the files, so it goes only to the pod's log.
   const { status } = spawnSync('bash', ['-eo', 'pipefail', '-c', command], {
     cwd: 'files/new',

@@ -14,10 +14,13 @@ const POD = `${NAME}-0`;
 /** Only root can read all of it, and give it back to both owners. */
 const SEED = `
   mkdir -m 700 uploads && echo photo >uploads/one.jpg && ln uploads/one.jpg uploads/same.jpg
+  echo own >conf/own
   chown -R 33:33 uploads && chmod 400 uploads/one.jpg
   (umask 77 && echo secret >secret.key) && chown 1000:1000 secret.key
   node -e "new (require('node:sqlite').DatabaseSync)('app.db').exec('PRAGMA journal_mode = wal; CREATE TABLE notes (text)')"`;
-const READ = "find . -mindepth 1 -printf '%p %u:%g %m %n %T@\\n' | sort; cat secret.key uploads/one.jpg";
+/** Each pod gets a new copy of the ConfigMap's file. */
+const READ =
+  "find . -mindepth 1 ! -name app.ini -printf '%p %u:%g %m %n %T@\\n' | sort; cat secret.key uploads/one.jpg conf/app.ini conf/own";
 
 const run = (script: string) => exec(POD, 'sh', '-ec', `cd /data; ${script}`);
 const enforce = (level: string) =>
@@ -36,11 +39,20 @@ export function defineFiles(): void {
     await enforce('baseline');
     await startS3();
     await createClaim(NAME);
-    const volumeMounts = [{ name: NAME, mountPath: '/data' }];
+    await apply({
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: NAME },
+      data: { 'app.ini': 'mounted' },
+    });
+    // The container runtime leaves the directory conf and an empty file on the claim.
+    const volumeMounts = [
+      { name: NAME, mountPath: '/data' },
+      { name: 'settings', mountPath: '/data/conf/app.ini', subPath: 'app.ini' },
+    ];
+    const volumes = [claimVolume(NAME), { name: 'settings', configMap: { name: NAME } }];
     const container = { image: IMAGES.files, ...shell('exec sleep inf'), securityContext: {}, volumeMounts };
-    await apply(
-      statefulSet(NAME, 1, podSpec(container, { securityContext: {}, volumes: [claimVolume(NAME)] })),
-    );
+    await apply(statefulSet(NAME, 1, podSpec(container, { securityContext: {}, volumes })));
     await started();
     await run(SEED);
     original = await run(READ);
@@ -50,7 +62,7 @@ export function defineFiles(): void {
   test('a Plan without parameters stores a Backup that passes its restore test', async () => {
     await createPlan(NAME, 'files', {
       'minutehand.dev/verify': 'each',
-      'minutehand.dev/verify-check': 'test -s secret.key',
+      'minutehand.dev/verify-check': 'test -s secret.key; test -s conf/own; test ! -e conf/app.ini',
     });
     const { name, annotations } = await work(NAME, 'the backup and its test end', async () => {
       const failed = (await list('backupjobs')).find(
@@ -67,7 +79,7 @@ export function defineFiles(): void {
 
   test('a restore gives both owners their files, and an application that is scaled up waits for it', async () => {
     const restore = () => minutehand(`restore backup/${backup} --name files --yes --without-undo -n ${SHOP}`);
-    await run('rm -r uploads; echo other >secret.key; chown 0:0 secret.key; touch newer');
+    await run('rm -r uploads conf/own; echo other >secret.key; chown 0:0 secret.key; touch newer');
     await scale(0);
     await kubectl(`wait --for=delete pod/${POD} --timeout=5m`);
     await restore();

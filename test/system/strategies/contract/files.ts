@@ -85,6 +85,24 @@ head -c 1000000 | tar "$@"
 exec sleep 600
 `;
 
+const RESTLESS_NODE = `#!/bin/sh
+PATH=\${PATH#*:}
+case $* in *dump.ts) exec node --require "\${0%/*}/hook.cjs" "$@" ;; esac
+exec node "$@"
+`;
+
+/** Rewrites the file "index" before each read, and lets a minute of waiting pass at once. */
+const REWRITER = `
+const fs = require('node:fs');
+const { readSync } = fs;
+let count = 0;
+performance.now = () => (count += 20000);
+fs.readSync = (...words) => {
+  if (fs.existsSync('index')) fs.writeFileSync('index', String(count++).padStart(12));
+  return readSync(...words);
+};
+require('node:module').syncBuiltinESMExports();`;
+
 async function ownedByRoot({ claim }: Files): Promise<boolean> {
   if (UNPRIVILEGED.length === 0) return true;
   await mkdir(join(claim, 'of-root'));
@@ -136,14 +154,12 @@ export function filesEngine(directory: () => Promise<string>): Engine<Files> {
       return onTestFinished(async () => void (await execa('umount', ['--lazy', claim])));
     },
     gaps: () => ({
-      async 'a file that is rewritten all the time'({ claim }) {
-        const script =
-          "const fd = fs.openSync('index', 'w+'); for (let i = 0; ; i++) fs.writeSync(fd, Buffer.alloc(4e6, i), 0, 4e6, 0)";
-        const writer = execa('node', ['-e', script], { cwd: claim, reject: false });
-        onTestFinished(async () => {
-          writer.kill();
-          await writer;
-        });
+      async 'a file that is rewritten all the time'({ sh, setup }) {
+        const gate = await directory();
+        await writeFile(join(gate, 'node'), RESTLESS_NODE, { mode: 0o755 });
+        await writeFile(join(gate, 'hook.cjs'), REWRITER);
+        await sh('echo 0 >index');
+        setup.image = { ...setup.image, path: `${gate}:${PATH}` };
         return 'rewritten while they were read, and may be unusable: "index"';
       },
     }),
