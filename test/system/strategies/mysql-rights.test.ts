@@ -77,3 +77,19 @@ test.each([
     expect(printed).toBe(isPrinted ? spelled(had.replace('CREATE', 'ALTER')) : '');
   },
 );
+
+test("a restore keeps the DENY lines on its database's routines, which the server would remove", async () => {
+  const kept = [
+    'DENY EXECUTE, ALTER ROUTINE ON FUNCTION "shop"."f" TO A',
+    'DENY EXECUTE ON PACKAGE BODY "shop"."p" TO A',
+  ];
+  const others = ['DENY SELECT ON "shop"."t" TO A', 'DENY EXECUTE ON FUNCTION "wiki"."f" TO A'];
+  const script = `for file in sql programs; do . "\${0%/*}/$file.sh"; done
+    sql_in() { :; }; show_accounts() { cat; }; print_routine_grants shop`;
+  const options = {
+    input: spelled(`${[...kept, ...others].join('\n')}\n`),
+    env: { FORMAT: 'mariadb', engine: 'mariadb' },
+  };
+  const { stdout } = await execa('bash', ['-ec', script, `${SCRIPTS}/mysql/restore.sh`], options);
+  expect(stdout).toBe(spelled(kept.map((line) => `${line};`).join('\n')));
+});

@@ -110,8 +110,16 @@ print_trigger_trial() {
   echo "DROP TABLE $PROBE;"
 }
 
+note_hidden_routine_grants() {
+  local db=$1
+  if ! keeps_present "$db" routines && [ -n "$(print_program_drops "$db" "kind NOT IN ('EVENT', 'TRIGGER')")" ]; then
+    remark note "Any grants on single routines of $db are gone, because the user $DB_USER cannot read them." \
+      'Grant them again, or restore as root to keep them.'
+  fi
+}
+
 # Prints each GRANT and DENY on a single routine, which the server removes when the routine is dropped.
-# Only an administrator can read them. For another user, this prints nothing.
+# Only an administrator can read them.
 print_routine_grants() {
   local db=$1 line quoted
   quoted=$(identifier "$db")
@@ -122,7 +130,7 @@ print_routine_grants() {
     FROM mysql.procs_priv p JOIN information_schema.routines r
       ON hex(concat(routine_schema, '.', lower(r.routine_name), r.routine_type))
       = hex(concat(db, '.', lower(p.routine_name), p.routine_type))
-    WHERE hex(db) = hex(database()) AND proc_priv <> ''" 2>/dev/null || true
+    WHERE hex(db) = hex(database()) AND proc_priv <> ''" 2>/dev/null || note_hidden_routine_grants "$db"
   if [ "$engine" = mariadb ]; then
     show_accounts | while IFS= read -r line; do
       printf -v line %b "$line"

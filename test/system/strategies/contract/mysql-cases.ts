@@ -44,8 +44,10 @@ export async function describeMysql(format: Format) {
         original = await shop.state();
       },
       async restoresExactly() {
-        succeeds(await site.restoreNewest());
+        const result = await site.restoreNewest();
+        succeeds(result);
         expect(await shop.state()).toEqual(original);
+        return result.message;
       },
       async refuses(text: string, parameters = {}) {
         const old = await shop.state();
@@ -65,7 +67,7 @@ export async function describeMysql(format: Format) {
     const original = await shop.sql(VISITS_STATE);
     await shop.backUp();
     expect(shop.site.newest().contents.uncertain).toBeUndefined();
-    await shop.restoresExactly();
+    expect(await shop.restoresExactly()).toContain('note: Any grants on single routines of shop are gone');
     expect(await shop.sql(VISITS_STATE)).toBe(original);
   });
 
