@@ -8,7 +8,7 @@ import { execa } from 'execa';
 import { locate, PATH, UNPRIVILEGED } from '#test/cluster/backups/services.ts';
 import { mebibytes, podUsage } from './pod-usage.ts';
 import { childrenCpu } from './postgres-world.ts';
-import { BUNDLE, type Measurement, type Section } from './section.ts';
+import { buildsWith, type Measurement, type NamedBuild, type Section } from './section.ts';
 import { podsOf, type Template, writableDirectory } from './strategy-pods.ts';
 import { takeTurns } from './turns.ts';
 
@@ -79,7 +79,12 @@ function restic(root: string, source: string, target: string): Contestant {
 }
 
 /** Whole pods count, with the upload, its checksum and read-back, and the download. */
-async function filesClass(root: string, source: string, target: string): Promise<Contestant> {
+async function filesClass(
+  root: string,
+  source: string,
+  target: string,
+  build: NamedBuild,
+): Promise<Contestant> {
   const dataOf = (template: Template): string => (template === 'template' ? source : target);
   const application = {
     strategy: 'command-volume',
@@ -90,18 +95,23 @@ async function filesClass(root: string, source: string, target: string): Promise
     secrets: () => ({}),
     dataOf,
   };
-  const pods = await podsOf(application, { bundle: BUNDLE, suffix: '' });
+  const pods = await podsOf(application, build);
   const { peak, watch: watchWithin } = podUsage();
   const watch = (work: string): (() => void) => watchWithin(work, root);
   return {
-    subject: 'the class files',
+    subject: `the class files${build.suffix}`,
     backUp: () => cpuOf(() => pods.run('template', { watch })),
     restore: () => cpuOf(() => pods.run('restoreTemplate', { watch })),
     note: () => `artifact ${mebibytes(pods.artifactBytes())}, at most ${mebibytes(peak.memory)} of memory`,
   };
 }
 
-async function measure(title: string, fill: (root: string) => void, rounds: number): Promise<Measurement[]> {
+async function measure(
+  title: string,
+  fill: (root: string) => void,
+  rounds: number,
+  baseline: string | undefined,
+): Promise<Measurement[]> {
   const root = await writableDirectory(join(tmpdir(), 'minutehand-files-'));
   try {
     const [source, target] = [
@@ -114,7 +124,7 @@ async function measure(title: string, fill: (root: string) => void, rounds: numb
     if (UNPRIVILEGED.length > 0) await execa('chown', ['-R', '65534:65534', source]);
     const contestants = [
       ...(locate('restic') ? [restic(root, source, target)] : []),
-      await filesClass(root, source, target),
+      ...(await Promise.all(buildsWith(baseline).map((build) => filesClass(root, source, target, build)))),
     ];
     const results = await takeTurns(contestants, rounds, async (one) => {
       await execa('find', [target, '-mindepth', '1', '-delete']);
@@ -132,11 +142,15 @@ async function measure(title: string, fill: (root: string) => void, rounds: numb
 }
 
 /** Targets: a backup takes at most 0.75 times restic's first backup and check, and a restore 1.5 times its restore. */
-export const filesSections = (size: number, rounds: number): readonly Section[] =>
+export const filesSections = (
+  size: number,
+  rounds: number,
+  baseline: string | undefined,
+): readonly Section[] =>
   Object.entries(CLAIMS).map(([name, { title, fill }]) => ({
     name: `files-${name}`,
     run(say) {
       if (!locate('restic')) say('restic is skipped, because it is not on the PATH; conda-forge has it');
-      return measure(title(size), (root) => fill(root, size), rounds);
+      return measure(title(size), (root) => fill(root, size), rounds, baseline);
     },
   }));

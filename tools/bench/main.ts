@@ -115,7 +115,7 @@ const SECTIONS: readonly Section[] = [
   largeMariadbSection('mariadb-four-tables', 4, size, baseline),
   mongodbSection(size, rounds, baseline),
   talliesSection(rounds, baseline),
-  ...filesSections(size, rounds),
+  ...filesSections(size, rounds, baseline),
   scaleSection(baseline),
   healthSection({ schedules: Math.ceil(10_000 * size), rounds, baseline }),
 ];

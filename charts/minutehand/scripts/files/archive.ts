@@ -135,13 +135,13 @@ export class Archive {
     yield END;
   }
 
-  async *#entries(directory: Path, { names, stamps, kept: all }: Listing): AsyncGenerator<Buffer> {
+  async *#entries(directory: Path, { names, stamps, kept: all, uncopied }: Listing): AsyncGenerator<Buffer> {
     for (const [index, name] of names.entries()) {
       const [path, stamp = DIRECTORY_STAMP, kept] = [childOf(directory, name), stamps[index], all?.get(name)];
       const other = stamp < 0 && this.#other(path, stamp, kept);
       if (other) yield other;
       else if (stamp > 0 && !this.#isOfDatabase(path))
-        for (const piece of this.#file(path, stamp, kept)) {
+        for (const piece of this.#file(path, stamp, kept, uncopied?.has(name))) {
           if (piece === 'database') yield* this.#database(path);
           else yield piece;
         }
@@ -204,11 +204,16 @@ export class Archive {
   }
 
   /** Yields `database` for one that is newer than the survey, or does not consist of whole pages. */
-  *#file(path: Path, stamp: number, kept: Kept | undefined): Generator<Buffer | 'database'> {
+  *#file(
+    path: Path,
+    stamp: number,
+    kept: Kept | undefined,
+    hadNoRoom?: boolean,
+  ): Generator<Buffer | 'database'> {
     using opened = kept?.file ? undefined : openFile(kept?.copy?.path ?? path);
     const file = kept?.file ?? opened;
     const read = file && (kept?.copy ? startOfCopy(file, kept.stat) : readStart(file));
-    const changed = kept?.isBusy ? this.changedWithoutCopy : this.changed;
+    const changed = hadNoRoom ? this.changedWithoutCopy : this.changed;
     if (!isAsListed(read?.stat, stamp, kept)) changed.push(path);
     if (!file || !read?.stat.isFile()) return;
     const link = this.#firstName(read.stat);

@@ -106,8 +106,7 @@ export class Store implements Disposable {
   /** Reserves the room for a file's new or earlier copy. Returns undefined if it does not fit. */
   copyFor(stat: BigIntStats, earlier: Copy | undefined): Copy | undefined {
     const more = Math.max(0, roomOf(stat) - (earlier?.room ?? 0));
-    if (more > this.#room || (earlier === undefined && this.#copies >= MAX_COPIES))
-      return void this.remove(earlier);
+    if (more > this.#room || (earlier === undefined && this.#copies >= MAX_COPIES)) return undefined;
     const copy = earlier ?? new Copy(join(DIRECTORY, `${this.#serial++}`));
     if (earlier === undefined) this.#copies++;
     copy.room += more;

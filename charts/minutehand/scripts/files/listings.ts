@@ -18,6 +18,7 @@ export interface Listing {
   readonly stamps: readonly number[];
   /** Only for a busy directory, which itself has the name ".". */
   readonly kept?: ReadonlyMap<string, Kept>;
+  readonly uncopied?: ReadonlySet<string>;
 }
 
 /** The last one comes first, as a stack needs them. */
@@ -75,7 +76,7 @@ export class Listings {
   }
 
   #takeTurn(moment: Moment, deadline?: number): void {
-    const { path, stamps, kept } = moment;
+    const { path, stamps, kept, uncopied } = moment;
     let isTaken = false;
     for (let left = TRIES_IN_A_TURN; left > 0 && !isTaken; left--) isTaken = moment.take();
     const isLate = performance.now() > (deadline ?? Infinity) || this.#earlier?.restless.includes(path);
@@ -91,7 +92,7 @@ export class Listings {
     const stat = statOf(path);
     if (stat?.isDirectory()) kept.set('.', { stat, attributes: attributesOf(path) });
     const names = [...stamps.keys()].sort();
-    this.#add(path, { names, stamps: names.map((name) => stamps.get(name) ?? 0), kept });
+    this.#add(path, { names, stamps: names.map((name) => stamps.get(name) ?? 0), kept, uncopied });
   }
 
   #visit(directory: Path): void {

@@ -27,7 +27,7 @@ export function stampOf(stat: BigIntStats): number {
 export const linkAt = (path: Path): Path | undefined =>
   unless(['EINVAL'], () => reading(path, (file) => readlinkSync(file, 'latin1')));
 
-/** An entry as it was at the moment. A busy file without a copy has found no room, and is read when its turn comes. */
+/** An entry as it was at the moment. */
 export interface Kept {
   readonly stat: BigIntStats;
   readonly isBusy?: boolean;
@@ -41,6 +41,8 @@ export class Moment {
   readonly path: Path;
   readonly stamps = new Map<string, number>();
   readonly kept = new Map<string, Kept>();
+  /** The busy files for whose copies there is no room. They are no part of the moment. */
+  readonly uncopied = new Set<string>();
   /** In the order in which they are copied. */
   readonly #busy = new Set<string>();
   readonly #ignored = new Set<string>();
@@ -71,7 +73,7 @@ export class Moment {
     const { file, copy } = this.kept.get(name) ?? {};
     this.#store.close(file);
     this.#store.remove(copy);
-    for (const one of [this.kept, this.stamps, this.#busy, this.#stale]) one.delete(name);
+    for (const one of [this.kept, this.stamps, this.uncopied, this.#busy, this.#stale]) one.delete(name);
   }
 
   #set(name: string, kept: Kept): void {
@@ -110,12 +112,22 @@ export class Moment {
       this.#busy.add(name);
       return;
     }
-    this.#store.close(earlier?.file);
     const copy = this.#store.copyFor(stat, earlier?.copy);
-    const isOnlyLonger = !isStale && stat.ino === earlier?.stat.ino && stat.size > earlier.stat.size;
-    copy?.update(file, Number(stat.size), isOnlyLonger);
+    if (copy === undefined) {
+      this.#store.close(file);
+      this.#drop(name);
+      this.stamps.set(name, stampOf(stat));
+      this.uncopied.add(name);
+      return;
+    }
+    this.#store.close(earlier?.file);
+    copy.update(
+      file,
+      Number(stat.size),
+      !isStale && stat.ino === earlier?.stat.ino && stat.size > earlier.stat.size,
+    );
     const attributes = attributesOf(file.fd);
-    const isHeld = copy !== undefined && this.#store.freeDescriptors > 0;
+    const isHeld = this.#store.freeDescriptors > 0;
     if (!isHeld) this.#store.close(file);
     this.#set(name, { stat, isBusy: true, attributes, copy, file: isHeld ? file : undefined });
   }
@@ -136,8 +148,7 @@ export class Moment {
       const [kept, now] = [this.kept.get(name), this.#statOf(name)];
       if (kept === undefined || now === undefined) return true;
       const hasGrown = name === last && now.ino === kept.stat.ino && now.size > kept.stat.size;
-      const hasNoRoom = kept.stat.isFile() && kept.copy === undefined;
-      return stampOf(now) !== stampOf(kept.stat) && !hasGrown && !hasNoRoom;
+      return stampOf(now) !== stampOf(kept.stat) && !hasGrown;
     });
     // The files that change most often are copied last.
     for (const name of changed) if (this.#busy.delete(name)) this.#busy.add(name);
@@ -159,7 +170,7 @@ export class Moment {
   /** The scans leave out the quiet files, of which there can be many. One that has changed after all is busy from now on. */
   #areOthersQuiet(): boolean {
     const woken = [...this.stamps].filter(([name, stamp]) => {
-      if (stamp === DIRECTORY_STAMP || this.#busy.has(name)) return false;
+      if (stamp === DIRECTORY_STAMP || this.#busy.has(name) || this.uncopied.has(name)) return false;
       const now = this.#statOf(name);
       return now === undefined ? this.kept.get(name)?.file === undefined : stampOf(now) !== stamp;
     });
