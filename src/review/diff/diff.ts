@@ -134,7 +134,7 @@ export interface ScheduleDiff {
   readonly fields: readonly FieldDiff[];
   /** Set if it is new, or has changed fields. */
   readonly edit?: ManifestEdit;
-  /** Guards that its annotation acknowledges. */
+  /** The words in its annotation, including those that acknowledge nothing there. */
   readonly acknowledged: readonly string[];
 }
 

@@ -13,6 +13,7 @@ import {
   type Acknowledgement,
   acknowledgementText,
   isGuardName,
+  worksInAnnotation,
 } from '#review/diff/guards/acknowledgement.ts';
 import type { TrailerAcknowledgement } from '#review/diff/guards/trailers.ts';
 import type { ConfiguredSide } from './side-settings.ts';
@@ -92,6 +93,11 @@ export function guardNotices(
     const unknown = acknowledged.filter((word) => !isGuardName(word));
     if (unknown.length > 0)
       messages.push(`${keyText(key)} acknowledges ${unknown.join(', ')}, which is not a known guard`);
+    const ignored = acknowledged.filter((word) => isGuardName(word) && !worksInAnnotation(word));
+    if (ignored.length > 0)
+      messages.push(
+        `the annotation of ${keyText(key)} cannot acknowledge ${ignored.join(', ')}; use a commit trailer or \`acknowledge\``,
+      );
   }
   return messages.map((message) => notice(message));
 }

@@ -17,6 +17,24 @@ export function isGuardName(text: string): text is GuardName {
   return GUARD_NAMES.some((name) => name === text);
 }
 
+/** The guards whose findings belong to a schedule. The others are about data, about files, or about all schedules. */
+const SCHEDULE_GUARDS: readonly string[] = [
+  'fires-now',
+  'extra-run',
+  'run-gap',
+  'cancels',
+  'prunes',
+  'invalid',
+  'likely-mistake',
+  'never-fires',
+  'stops',
+] satisfies GuardName[];
+
+/** Whether this word acknowledges a guard if it is in a schedule's annotation. */
+export function worksInAnnotation(word: string): boolean {
+  return SCHEDULE_GUARDS.includes(word);
+}
+
 /** Parses `GUARD` or `GUARD=NAMESPACE/NAME`. The message of an error continues a sentence that quotes the text. */
 export function readAcknowledgement(text: string): Acknowledgement {
   const [name = '', object] = text.split('=', 2);

@@ -19,6 +19,7 @@ import type { RunGap } from '#review/diff/compare/on-merge/run-gap.ts';
 import type { Diff, GuardName, LaterChange, ReferentDiff, ScheduleDiff } from '#review/diff/diff.ts';
 import { gapSentence } from '#review/diff/documents/firing-sentence.ts';
 import { nextBeyond } from '#review/diff/documents/next-beyond.ts';
+import { worksInAnnotation } from '#review/diff/guards/acknowledgement.ts';
 import { stopsFiring } from '#review/diff/guards/guard.ts';
 import { isLikelyMistake } from '#review/diff/guards/likely-mistakes.ts';
 
@@ -365,6 +366,11 @@ function renameLines({ renamedFrom, timetables }: ScheduleDiff): readonly Effect
   return [{ label: 'renamed', text: `from ${objectText(renamedFrom)}, ${effect}` }];
 }
 
+function ackedLines({ acknowledged }: ScheduleDiff): readonly EffectLine[] {
+  const guards = acknowledged.filter(worksInAnnotation);
+  return guards.length === 0 ? [] : [{ label: 'acked', text: guards.join(', ') }];
+}
+
 /** Lists the effects on a schedule, most dangerous first. Field changes are listed separately. */
 export function effectLines(one: ScheduleDiff): readonly EffectLine[] {
   return [
@@ -393,9 +399,7 @@ export function effectLines(one: ScheduleDiff): readonly EffectLine[] {
     ...predecessorLines(one),
     ...followerLines(one),
     ...clockLines(one),
-    ...(one.acknowledged.length === 0
-      ? []
-      : [{ label: 'acked', text: one.acknowledged.map(escapeText).join(', ') }]),
+    ...ackedLines(one),
   ];
 }
 
