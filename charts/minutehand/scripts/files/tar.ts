@@ -65,9 +65,14 @@ export function secondsText(nanoseconds: bigint): string {
   return `${nanoseconds < 0n ? '-' : ''}${digits.slice(0, -9)}.${digits.slice(-9)}`;
 }
 
+/** The sum of the bytes, with spaces in place of the checksum itself. It adds four at a time, because each file has two. */
 function checksumOf(block: Buffer): number {
+  const words = new DataView(block.buffer, block.byteOffset, BLOCK);
   let sum = 8 * 32;
-  for (let index = 0; index < BLOCK; index++) if (index < 148 || index >= 156) sum += block[index] ?? 0;
+  for (let index = 0; index < BLOCK; index += index === 144 ? 12 : 4) {
+    const word = words.getUint32(index);
+    sum += (word & 0xff) + ((word >>> 8) & 0xff) + ((word >>> 16) & 0xff) + (word >>> 24);
+  }
   return sum;
 }
 
@@ -90,11 +95,20 @@ function paxRecord(key: string, value: string | number): string {
   return `${text.length + `${text.length + `${text.length}`.length}`.length}${text}`;
 }
 
-const EXTENSION = { path: 'PaxHeader', mode: 0o644, uid: 0, gid: 0, mtime: '0' };
+const EXTENSIONS = new Map<string, Buffer>();
+
+function extensionBlock(type: string, size: number): Buffer {
+  const block = Buffer.alloc(BLOCK);
+  writeBlock(block, { path: 'PaxHeader', type, mode: 0o644, uid: 0, gid: 0, size, mtime: '0' });
+  return block;
+}
 
 function extension(type: string, records: string, spare: number): Buffer {
   const bytes = Buffer.allocUnsafe(BLOCK + records.length + padding(records.length).length + spare).fill(0);
-  writeBlock(bytes, { ...EXTENSION, type, size: records.length });
+  // Most files have records of the same length.
+  EXTENSIONS.getOrInsertComputed(type + records.length, () => extensionBlock(type, records.length)).copy(
+    bytes,
+  );
   bytes.write(records, BLOCK, 'latin1');
   return bytes;
 }
