@@ -3,8 +3,10 @@
 import { readSettings } from '#app/session/config/settings.ts';
 import type { Input } from '#app/session/load/input.ts';
 import type { RepositorySource } from '#app/session/load/manifest-source.ts';
-import { distinctDiagnostics, loadRepository, targetsWith, toSource } from '#app/session/load/repository.ts';
+import { loadRepository, toSource } from '#app/session/load/repository.ts';
+import { distinctDiagnostics } from '#app/session/load/repository-diagnostics.ts';
 import { type Call, type Loaded, resolveNow } from '#app/session/load/session.ts';
+import { targetsWith } from '#app/session/load/targets.ts';
 import type { CommonOptions, Optional } from '#app/session/options.ts';
 import {
   distinctNotices,

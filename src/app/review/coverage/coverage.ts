@@ -17,12 +17,8 @@ import { readSettings } from '#app/session/config/settings.ts';
 import { withStoredHistory } from '#app/session/history/command-history.ts';
 import { listTypes } from '#app/session/load/list.ts';
 import type { RepositorySource } from '#app/session/load/manifest-source.ts';
-import {
-  buildErrors,
-  distinctDiagnostics,
-  renderRepositories,
-  toSource,
-} from '#app/session/load/repository.ts';
+import { renderRepositories, toSource } from '#app/session/load/repository.ts';
+import { buildErrors, distinctDiagnostics } from '#app/session/load/repository-diagnostics.ts';
 import { isSelected, type Selection } from '#app/session/load/select.ts';
 import { resolveNow, type Session, type StoreRef, withSession } from '#app/session/load/session.ts';
 import type { CommonOptions, Optional } from '#app/session/options.ts';

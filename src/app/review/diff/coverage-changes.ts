@@ -6,9 +6,9 @@ import {
   observeManifests,
   unreadableDataErrors,
 } from '#app/health/next-run/coverage-objects.ts';
-import { EMPTY_TARGET } from '#app/session/load/repository.ts';
 import { isSelected, namespaceOf } from '#app/session/load/select.ts';
 import { type ClusterStoreRef, connectCluster } from '#app/session/load/session.ts';
+import { EMPTY_TARGET } from '#app/session/load/targets.ts';
 import { diagnosticError } from '#app/session/result.ts';
 import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';

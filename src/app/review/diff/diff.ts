@@ -5,7 +5,7 @@ import { comparedExportFindings } from '#app/session/load/export-findings.ts';
 import { type Input, NO_INPUT, readInput } from '#app/session/load/input.ts';
 import { NOT_DECLARED } from '#app/session/load/installation.ts';
 import type { ManifestSource } from '#app/session/load/manifest-source.ts';
-import { distinctDiagnostics } from '#app/session/load/repository.ts';
+import { distinctDiagnostics } from '#app/session/load/repository-diagnostics.ts';
 import type { Ports } from '#app/session/ports.ts';
 import { MinutehandError, type UseCaseResult } from '#app/session/result.ts';
 import type { Tick } from '#app/tick/tick.ts';

@@ -3,7 +3,7 @@
  * overlay. Compared by itself, the old target would lose its jobs and claims.
  */
 
-import { EMPTY_TARGET } from '#app/session/load/repository.ts';
+import { EMPTY_TARGET } from '#app/session/load/targets.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { hasSameContent, indexManifests } from '#review/merge/inventory.ts';

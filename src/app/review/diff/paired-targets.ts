@@ -1,6 +1,6 @@
 /** Pairs the clusters and overlays of a repository's base with those of its head. */
 
-import { EMPTY_TARGET, mergeTargets } from '#app/session/load/repository.ts';
+import { EMPTY_TARGET, mergeTargets } from '#app/session/load/targets.ts';
 import { keyId } from '#core/object/key.ts';
 import { lazy } from '#core/object/lazy.ts';
 import type { Repository } from '#review/repository/repository.ts';

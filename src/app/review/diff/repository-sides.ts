@@ -2,13 +2,9 @@
 
 import { serverChecks } from '#app/review/validate/rendered-findings.ts';
 import type { RenderedSource, RepositorySource } from '#app/session/load/manifest-source.ts';
-import {
-  buildErrors,
-  EMPTY_TARGET,
-  mergeTargets,
-  renderRepositories,
-  toSource,
-} from '#app/session/load/repository.ts';
+import { renderRepositories, toSource } from '#app/session/load/repository.ts';
+import { buildErrors } from '#app/session/load/repository-diagnostics.ts';
+import { EMPTY_TARGET, mergeTargets } from '#app/session/load/targets.ts';
 import { invalidOptions } from '#app/session/result.ts';
 import { dataTypesOf } from '#core/kind/backup-rules.ts';
 import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
