@@ -50,31 +50,45 @@ function fileText(parameters: Parameters): string {
   return `${path === '.' ? 'the files' : path} on claim ${parameters['dataClaim']}`;
 }
 
-function fileConflict({
-  backup,
-  parameters,
-  overrides,
-  isOtherTarget,
-  isSuccessor,
-}: RestoreRequest): DestinationConflict | undefined {
-  const recorded = recordedParameters(backup);
-  if (!recorded['dataClaim'] || overrides['path'] !== undefined) return undefined;
+function overwritesOriginal(recorded: Parameters): DestinationConflict {
+  return {
+    message: `The restore has another target, but would overwrite the original, ${fileText(recorded)}. Name the target's file with --parameter dataClaim=CLAIM --parameter path=PATH.`,
+  };
+}
+
+function overwritesOtherFile(recorded: Parameters, parameters: Parameters): DestinationConflict {
   const [from, to] = [pathOf(recorded), pathOf(parameters)];
-  const isSamePath = from === to;
   const isSameClaim = recorded['dataClaim'] === parameters['dataClaim'];
-  // For files, whoever names another application has named its claim.
-  const isOfTarget = isOtherTarget && !isSameClaim && isFilesClass(parameters);
-  if (isSamePath && (isOfTarget || overrides['dataClaim'] !== undefined)) return undefined;
-  if (isSamePath && isSameClaim) {
-    const message = `The restore has another target, but would overwrite the original, ${fileText(recorded)}. Name the target's file with --parameter dataClaim=CLAIM --parameter path=PATH.`;
-    return isOtherTarget && !isSuccessor ? { message } : undefined;
-  }
-  const claim = isSameClaim ? '' : shell`--parameter dataClaim=${recorded['dataClaim']} `;
+  const claim = isSameClaim ? '' : shell`--parameter dataClaim=${recorded['dataClaim'] ?? ''} `;
   const original = claim + shell`--parameter path=${from}`;
   const current = shell`--parameter path=${to}`;
   const message = `The Backup holds ${fileText(recorded)}, but the restore would overwrite ${fileText(parameters)}. Choose with ${original} or with ${current}.`;
   // A pod cannot look into the recorded claim, so on another one it may only create the file.
   return { message, path: isSameClaim ? from : to };
+}
+
+/**
+ * Compares the restore's claim and path with those that the Backup has recorded. The first matching row decides.
+ *
+ * | The restore                  | Example                                       | Result                  |
+ * | ---------------------------- | --------------------------------------------- | ----------------------- |
+ * | names its path               | `--parameter path=new.db`                     | goes on                 |
+ * | has another path             | the Plan now names `new.db`                   | overwrites another file |
+ * | names its claim              | `--parameter dataClaim=copy`                  | goes on                 |
+ * | has another claim            | files, with `--target deployment/staging`     | goes on                 |
+ * |                              | otherwise, as when the Plan names a new claim | overwrites another file |
+ * | has the same claim and path  | with a target beside the living original      | overwrites the original |
+ * |                              | otherwise                                     | goes on                 |
+ */
+function fileConflict(request: RestoreRequest): DestinationConflict | undefined {
+  const { backup, parameters, overrides, isOtherTarget, isSuccessor } = request;
+  const recorded = recordedParameters(backup);
+  if (!recorded['dataClaim'] || overrides['path'] !== undefined) return undefined;
+  if (pathOf(recorded) !== pathOf(parameters)) return overwritesOtherFile(recorded, parameters);
+  if (overrides['dataClaim'] !== undefined) return undefined;
+  if (recorded['dataClaim'] !== parameters['dataClaim'])
+    return isOtherTarget && isFilesClass(parameters) ? undefined : overwritesOtherFile(recorded, parameters);
+  return isOtherTarget && !isSuccessor ? overwritesOriginal(recorded) : undefined;
 }
 
 function databasesText(names: readonly string[]): string {
