@@ -189,6 +189,11 @@ test('a restored claim is quiet although its few old files are rewritten at once
   expect(alertOf(rebuilt().nights(1, files(FRESH)))).toBe('loss');
 });
 
+test('after a rebuild, the finding about a surviving claim speaks of its files', () => {
+  const [{ what }] = new Series().nights(1, files()).rebuild().undo(files()).findings();
+  expect(what).toMatch(/probably survived: its claim still has the files of the imported Backup/);
+});
+
 test('a loss names the whole Backup, and ends when a restore has brought the old files back', () => {
   const series = new Series().nights(2, files()).nights(2, files(FRESH));
   expect(series.findings()).toMatchObject([

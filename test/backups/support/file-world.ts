@@ -1,7 +1,7 @@
 /** Plays a history of fixtures/file-histories, and returns the files of each Backup. It knows no rule. */
 import { readFileSync } from 'node:fs';
 
-export const DAY = 86_400;
+const DAY = 86_400;
 const START = Date.parse('2026-03-01T03:00:00Z') / 1000;
 
 const read = (name: string) =>
