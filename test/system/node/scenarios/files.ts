@@ -39,6 +39,7 @@ export function defineFiles(): void {
     await enforce('baseline');
     await startS3();
     await createClaim(NAME);
+    await kubectl('create secret generic backup-encryption --from-literal=PASSPHRASE=kept-elsewhere');
     await apply({
       apiVersion: 'v1',
       kind: 'ConfigMap',
