@@ -154,6 +154,23 @@ test.each([
   expect(verdictsOf(before, after)).toEqual([alert, survival]);
 });
 
+test.each([
+  ['days', 'quiet', '2027-02-25T00:00:00Z'],
+  ['years', 'loss', '2025-01-01T00:00:00Z'],
+])(
+  'without birth times, files of the last %s that are gone a week later give the alert %s',
+  (_, alert, oldest) => {
+    const series = new Series().nights(1, files({ ...NFS, oldest: Date.parse(oldest) / 1000 })).wait(6);
+    expect(alertOf(series.nights(1, files({ ...NFS, ...NEW_FILES, ...FEW })))).toBe(alert);
+  },
+);
+
+test('a Backup without a time has only its own amounts as floors', () => {
+  const series = new Series().nights(1, files()).patchNewest('spec', { takenAt: undefined });
+  const [earlier, current] = series.nights(1, files({ count: 3 })).backups.map(restorePointOf);
+  expect(survivalOf(earlier, current).verdict).toBe('shrunk');
+});
+
 test('a database that was uploaded and deleted within a week is only a dip', () => {
   const series = new Series().nights(3, files()).nights(2, files({ sqlite: 2, inUse: 2 }));
   expect(alertOf(series.nights(1, files()))).toBe('dip');

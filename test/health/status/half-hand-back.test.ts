@@ -6,10 +6,10 @@ import { memberObjects } from '#test/support/group-members.ts';
 const notifications = { sinks: [{ name: 'chat', type: 'slack', urlEnv: 'HOOK' }] };
 const INVOICES = { name: 'invoices', cron: '0 2 * * *' };
 
-// The first skipped slot is at 02:00 on day 1, and the ticks are at midnight.
+// The week counts from the last run, at 02:00 on day 0, and the ticks are at midnight.
 test.each([
-  ['loses its handover and stays suspended', INVOICES, {}, [9]],
-  ['does so under cronJob: manage', INVOICES, { cronJob: 'manage' }, [9]],
+  ['loses its handover and stays suspended', INVOICES, {}, [8]],
+  ['does so under cronJob: manage', INVOICES, { cronJob: 'manage' }, [8]],
   ['was always suspended', { ...INVOICES, native: true, spec: { suspend: true } }, {}, []],
 ])('a CronJob that %s gets a note in the chat on the expected days', async (_case, sketch, config, days) => {
   const [cronJob] = memberObjects([sketch], 'shop', '2026-06-08');
