@@ -71,7 +71,7 @@ async function describe(session: Session, workload: KubeObject): Promise<Diagnos
     code: 'WorkloadStopped',
     severity: 'warning',
     object,
-    what: `minutehand restore has stopped ${workloadText(workload)}, and ${text}`,
+    what: `a restore has stopped ${workloadText(workload)}, and ${text}`,
     fix: `unless that command is still running, ${fixes[data]}`,
   };
 }
