@@ -24,6 +24,10 @@ export interface PostgresServer {
   /** Names what could not be read, and may set another data directory. */
   readonly doubt: string;
   readonly upgradesItself: boolean;
+  /** Where such a server looks for an older version's files, besides its own data directory. */
+  readonly formerPlaces: readonly string[];
+  /** The pod's own command or init container upgrades the files, and can put the result in any directory. */
+  readonly hasUpgradeScript: boolean;
   /** The commands that move files before the server starts. */
   readonly moves: string;
 }
@@ -36,6 +40,8 @@ const OFFICIAL_LAYOUT =
   /^(docker\.io\/)?postgres$|(^|\/)(library\/postgres|postgis\/postgis|pgvector\/pgvector|timescale\/timescaledb|pgautoupgrade)$/;
 
 const imageOf = (container: Json): string => textAt(container, 'image') ?? '';
+const isImmichImage = (image: string): boolean =>
+  parseImage(image).repository.endsWith('immich-app/postgres');
 const wordsOf = (container: Json): string[] =>
   ['command', 'args'].flatMap((one) => scalarTextsAt(container, one));
 
@@ -76,7 +82,7 @@ function layoutOf(server: PodContainer, version: string | undefined): Layout {
   if (/^postgresql-\d/.test(name)) return { variables: [], defaults: ['/var/lib/pgsql/data/userdata'] };
   if (name.startsWith('spilo')) return { variables, defaults: ['/home/postgres/pgdata/pgroot/data'] };
   if (name === 'timescaledb-ha') return { variables, defaults: ['/home/postgres/pgdata/data'] };
-  const isImmich = repository.endsWith('immich-app/postgres');
+  const isImmich = isImmichImage(image);
   const defaults = (version ? [version] : ANY_VERSION).flatMap((one) => {
     if (majorOf(one) < 18) return `${HOME}/data`;
     return [`${HOME}/${one}/docker`, ...(isImmich ? [`${HOME}/data/${one}`, `${HOME}/${one}`] : [])];
@@ -121,6 +127,26 @@ function storedAt({ container, pod }: PodContainer, directory: string): string |
   return joined(claim, subPath, directory.slice(mountPathOf(mount).length));
 }
 
+/**
+ * pgautoupgrade fills `HOME/18/docker` from the files in `HOME`, and `HOME/19/docker` also from `HOME/18/docker`.
+ * It never looks in `HOME/data`. Immich's image has its version's directory beneath the old files.
+ */
+function formerDirectories(directory: string, image: string): readonly string[] {
+  const [, version] = new RegExp(`^${HOME}/(\\d+)/docker$`).exec(directory) ?? [];
+  if (version !== undefined)
+    return Number(version) > 18 ? [HOME, `${HOME}/${Number(version) - 1}/docker`] : [HOME];
+  return isImmichImage(image) ? [directory.replace(/\/\d+$/, '')] : [];
+}
+
+function hasUpgradeScript({ container, pod }: PodContainer): boolean {
+  const scripts = itemsAt(pod, 'initContainers').map((one) =>
+    parseImage(imageOf(one)).name === 'pgautoupgrade'
+      ? wordsOf(one)
+      : [nameOf(one), imageOf(one), wordsOf(one)],
+  );
+  return /upgrade/i.test(JSON.stringify([wordsOf(container), scripts]));
+}
+
 function describeServer(server: PodContainer, version: string | undefined, configMap: ConfigReader) {
   const { container, pod } = server;
   const found = dataDirectories(server, version, configMap);
@@ -139,6 +165,10 @@ function describeServer(server: PodContainer, version: string | undefined, confi
     doubt: [...found.doubts, ...variable].join(),
     // Such as pgautoupgrade, a script with pg_upgrade, and Red Hat's variable. Spilo keeps the old version's programs.
     upgradesItself: /upgrade|spilo/i.test(start) || isDeclared('POSTGRESQL_UPGRADE', server),
+    formerPlaces: directories
+      .flatMap((one) => formerDirectories(one, imageOf(container)))
+      .flatMap((one) => storedAt(server, one) ?? []),
+    hasUpgradeScript: hasUpgradeScript(server),
     moves: starters
       .map((one) => wordsOf(one).join(' '))
       .filter((text) => /(^|[\s;&|])(mv|rsync) /.test(text))

@@ -1,6 +1,7 @@
 /** The part of `diff` that finds a PostgreSQL server which can no longer start on its files, or no longer finds them. */
 
 import { type PostgresServer, postgresServersIn } from '#backups/database/postgres-files.ts';
+import { isNewerVersion } from '#backups/database/server-image.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Manifest } from '#core/model/manifest.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
@@ -48,6 +49,31 @@ function succeeds(fresh: Server, old: Server): boolean {
   return !hasNewClaim && (isSameWorkload || fresh.claims.includes(claimOf(old)));
 }
 
+function isUpgrade(old: Server, fresh: Server): boolean {
+  const isDowngrade = old.version && fresh.version && isNewerVersion(old.version, fresh.version);
+  return fresh.upgradesItself && old.version !== fresh.version && !isDowngrade;
+}
+
+/** Whether an upgrade brings the old files to another data directory. */
+function upgradeMovesFiles(old: Server, fresh: Server): boolean {
+  if (!isUpgrade(old, fresh) || fresh.isEphemeral) return false;
+  return fresh.hasUpgradeScript || old.places.some((place) => fresh.formerPlaces.includes(place));
+}
+
+function moveText(old: Server, fresh: Server): string {
+  const pathOf = ({ places: [place = ''] }: Server): string => place.slice(claimOf(old).length) || '/';
+  return fresh.places.length === 0
+    ? `out of the claim ${claimOf(old)}`
+    : `within the claim ${claimOf(old)}, from ${pathOf(old)} to ${pathOf(fresh)}`;
+}
+
+function moveFix(old: Server, fresh: Server): string {
+  if (!fresh.claims.includes(claimOf(old))) return `mount the claim ${claimOf(old)} again`;
+  if (isUpgrade(old, fresh) && fresh.isEphemeral)
+    return 'set PGDATA to the mounted directory with the old files; from version 18 on, you can instead mount that directory at /var/lib/postgresql';
+  return 'keep the mountPath, subPath and PGDATA, or move the files in an init container';
+}
+
 function mistakeOf(old: Server, fresh: Server): Diagnostic | undefined {
   const { object, placeOf } = fresh.workload;
   const warning = (field: string, finding: Pick<Diagnostic, 'code' | 'what' | 'fix'>): Diagnostic =>
@@ -58,19 +84,18 @@ function mistakeOf(old: Server, fresh: Server): Diagnostic | undefined {
       place: placeOf?.(['spec', 'template', 'spec', 'containers', fresh.index, field]),
       what: `${keyText(keyOf(object))} ${finding.what}`,
     });
-  if (old.version !== fresh.version && fresh.upgradesItself) return undefined;
-  if (old.version && fresh.version && old.version !== fresh.version)
+  if (old.version && fresh.version && old.version !== fresh.version && !isUpgrade(old, fresh))
     return warning('image', {
       code: 'MajorUpgrade',
       what: `changes from PostgreSQL ${old.version} to ${fresh.version}, which cannot use the files in the claim ${claimOf(old)}`,
       fix: 'start the new version on a new claim, and restore a backup into it (docs/backups/postgresql.md#major-upgrades)',
     });
-  const movesFiles = fresh.moves !== '' && fresh.moves !== old.moves;
+  const movesFiles = (fresh.moves !== '' && fresh.moves !== old.moves) || upgradeMovesFiles(old, fresh);
   if (sharesFiles(old, fresh) || old.doubt !== fresh.doubt || movesFiles) return undefined;
   return warning('volumeMounts', {
     code: 'MovedDataDirectory',
-    what: `moves PostgreSQL's data directory from ${old.places[0]} to ${fresh.places[0] ?? 'a place outside the claim'}, so the server no longer finds its data`,
-    fix: 'keep the mountPath, subPath and PGDATA, or move the files in an init container (docs/backups/postgresql.md#major-upgrades)',
+    what: `moves PostgreSQL's data directory ${moveText(old, fresh)}, so the server no longer finds its data`,
+    fix: `${moveFix(old, fresh)} (docs/backups/postgresql.md#major-upgrades)`,
   });
 }
 

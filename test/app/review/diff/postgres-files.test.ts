@@ -47,6 +47,7 @@ const from17 = (more: Server, old?: Server) =>
   [server('postgres:17', old), server('postgres:18', more)] as const;
 const AT_HOME = { mount: { mountPath: HOME } };
 const BITNAMI = { mount: { mountPath: '/bitnami/postgresql' } };
+const AUTO = 'pgautoupgrade/pgautoupgrade';
 const IMMICH = 'ghcr.io/immich-app/postgres';
 
 async function check(base: object[], head: object[]) {
@@ -62,6 +63,7 @@ test.each([
     ...both('postgres:17', `mirror.example/library/postgres:18@sha256:${'a'.repeat(64)}`),
   ],
   ['an image with an extension', ...both('pgvector/pgvector:0.8.0-pg16', 'pgvector/pgvector:0.8.1-pg17')],
+  ['an older version of an image that upgrades', ...both('postgres:17.6', `${AUTO}:16-bookworm`)],
   ['a StatefulSet', ...both('postgres:16', 'postgres:17', { isSet: true })],
   ['the same PGDATA', ...both('postgres:17', 'postgres:18', pgdata(`${HOME}/data/pgdata/`))],
   [
@@ -119,6 +121,17 @@ test.each([
     'a subPath for an image that upgrades',
     ...moved('pgautoupgrade/pgautoupgrade:17-alpine', { mount: { subPath: 'a' } }),
   ],
+  [
+    'a subPath beside an upgrade',
+    server('postgres:16'),
+    server(`${AUTO}:17-bookworm`, { mount: { subPath: 'pg' } }),
+  ],
+  ['the mount of 17 for an upgrade to 18', ...both('postgres:17.6', `${AUTO}:18-trixie`)],
+  ['files in data/, where the upgrade to 18 does not look', ...both('postgres:17', `${AUTO}:18`, AT_HOME)],
+  [
+    'the mount of 17 for an init container that upgrades to 18',
+    ...from17({ pod: { initContainers: [{ name: 'upgrade', image: `${AUTO}:18` }] } }),
+  ],
   ['a new PGDATA', ...moved('timescale/timescaledb:2.20.0-pg17', pgdata(`${HOME}/data/pgdata`))],
   ['a new PGDATA for a private image', ...moved('team/postgres:17', pgdata(`${HOME}/data/pgdata`))],
   [
@@ -156,6 +169,26 @@ test.each([
     guards: ['likely-mistake'],
     broken: [{ code: 'MovedDataDirectory' }],
   });
+});
+
+test.each([
+  [
+    'a new PGDATA',
+    moved('postgres:17', pgdata(`${HOME}/data/pgdata`)),
+    'claim db, from / to /pgdata,',
+    'keep the mountPath',
+  ],
+  [
+    'an emptyDir',
+    moved('postgres:17', { pod: { volumes: [{ name: 'data', emptyDir: {} }] } }),
+    'out of the claim db',
+    'mount the claim db again',
+  ],
+  ['an upgrade', both('postgres:17', `${AUTO}:18`), 'out of the claim db', `directory at ${HOME} `],
+])('the warning about %s names the move and its fix', async (_name, [base, head], what, fix) => {
+  expect((await check(base, head)).broken).toMatchObject([
+    { what: expect.stringContaining(what), fix: expect.stringContaining(fix) },
+  ]);
 });
 
 const withInit = (init: object): Server => ({
@@ -216,7 +249,14 @@ test.each([
     "Immich's image that upgrades",
     ...both(`${IMMICH}:14-vectorchord0.4.3`, `${IMMICH}:18-vectorchord1.0.0-upgrade`),
   ],
-  ['an init container that upgrades', ...from17(withInit({ image: 'pgautoupgrade/pgautoupgrade:18' }))],
+  ['an upgrade on the same files', ...both('postgres:16', `${AUTO}:17-bookworm`)],
+  ['an upgrade to 18 with the old PGDATA', ...both('postgres:17', `${AUTO}:18`, pgdata(`${HOME}/data`))],
+  ['an upgrade from the directory of 18', ...both('postgres:18', `${AUTO}:19`, AT_HOME)],
+  ['an init container that upgrades', ...from17({ ...AT_HOME, ...withInit({ image: `${AUTO}:18` }) })],
+  [
+    'a script that upgrades into another directory',
+    ...from17({ ...pgdata(`${HOME}/data/new`), ...withInit({ command: ['pg_upgrade'] }) }),
+  ],
   [
     'Spilo',
     ...both('ghcr.io/zalando/spilo-16:3.2', 'ghcr.io/zalando/spilo-17:4.0', {
