@@ -67,3 +67,6 @@ export function withFormatOf(writer: Parameters, parameters: Parameters): Parame
     ...Object.entries(writer).filter(([name]) => names.includes(name)),
   ]);
 }
+
+/** The name of the chart's class for a claim's files. */
+export const FILES_CLASS = 'files';

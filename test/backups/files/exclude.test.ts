@@ -4,6 +4,8 @@ import { selectionProblems } from '#backups/files/exclude.ts';
 import { mountPoints } from '#backups/files/mounts.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { expressionOf, readExclude, unnamedExclusion } from '#scripts/files/exclude.ts';
+import { deployment, planFor } from '#test/review/coverage/objects.ts';
+import { runOnObjects } from '#test/support/run-on-objects.ts';
 
 test.each<[string, string[], string[]?]>([
   ['cache, *.log\r\n/tmp,,cache', ['cache', '*.log', '/tmp']],
@@ -89,6 +91,20 @@ test.each<[Record<string, string>, string, RegExp]>([
     ({ effect, severity = '', what, fix }) => `${effect} ${severity}: ${what}; ${fix}`,
   );
   expect(texts.join('\n')).toMatch(expected);
+});
+
+test.each<[string, Record<string, string>, RegExp]>([
+  ['files', { exclude: '*.log, !keep.log' }, /^error: "!keep.log" .* is an exception/],
+  ['files', { exclude: '/data/cache/' }, /^warning: .* starts with the container's directory/],
+  ['files', { path: '/data/uploads' }, /^warning: the parameter path starts with/],
+  ['files', { path: '../uploads' }, /^error: the parameter path is/],
+  ['files', { exclude: 'cache/', path: 'uploads' }, /^$/],
+  ['archive', { exclude: '!keep.log' }, /^$/],
+])('without its class %s in the input, a Plan with %j gives %s', async (name, parameters, expected) => {
+  const [plan] = planFor(name, parameters);
+  const { json } = await runOnObjects(['validate'], [plan, deployment()], { now: '2027-01-12T12:00:00Z' });
+  const found = json.diagnostics.filter(({ code }) => code === 'InvalidField');
+  expect(found.map(({ severity, what }) => `${severity}: ${what}`).join('\n')).toMatch(expected);
 });
 
 test.each<[string, string[], object[], object[]?]>([

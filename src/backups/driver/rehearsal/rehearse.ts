@@ -8,13 +8,14 @@ import {
 } from '#backups/api/backup-class.ts';
 import { backupsIn, planNameOf } from '#backups/api/plan-backups.ts';
 import { planSettings } from '#backups/api/plan-settings.ts';
-import { referenceText } from '#backups/api/reference.ts';
+import { applicationIn, referenceText } from '#backups/api/reference.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/api/resources.ts';
 import { STOP_ANNOTATION } from '#backups/api/stop-annotation.ts';
 import { connectionOf } from '#backups/database/target.ts';
 import { evaluateBackupJob } from '#backups/driver/backup/backup-order.ts';
 import { applicationReference, planStart, type StartableOrder } from '#backups/driver/order/start.ts';
 import { targetReads, targetSourceOf } from '#backups/driver/order/target-reads.ts';
+import { FILES_CLASS } from '#backups/storage/formats.ts';
 import type { OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import { type Referents, referentsOf } from '#core/model/referents.ts';
 import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
@@ -31,6 +32,7 @@ import { extensionProblems } from './image-rules.ts';
 import { largeDatabaseDoubts } from './large-database.ts';
 import { networkDoubts } from './network.ts';
 import {
+  annotatedFileProblems,
   BAD_PARAMETER,
   fileOwnerDoubts,
   scriptNeeds,
@@ -178,6 +180,19 @@ function isFirstOfPlan(backupJob: KubeObject, referents: Referents): boolean {
   return index !== undefined && !index.byPlan.has(planNameOf(backupJob) ?? '');
 }
 
+/** Manifests seldom include the chart's classes, so an absent class `files` counts as the chart's. */
+function absentFilesClassProblems(
+  backupJob: KubeObject,
+  { referents, live }: OrderInput,
+): readonly StartProblem[] {
+  const { namespace = '' } = backupJob.metadata;
+  const plan = referents.find(PLAN, namespace, planNameOf(backupJob) ?? '');
+  if (plan.state !== 'found') return [];
+  const { apiGroup: group, kind, name } = applicationIn(plan.object);
+  const application = live.object({ group, kind, namespace, name });
+  return annotatedFileProblems(plan.object, application.state === 'found' ? application.object : undefined);
+}
+
 export function rehearseBackup(object: KubeObject, given: OrderInput): Rehearsal | undefined {
   const spec = BackupJobSpec.safeParse(object.spec).data;
   if (spec === undefined) return undefined;
@@ -201,7 +216,9 @@ export function rehearseBackup(object: KubeObject, given: OrderInput): Rehearsal
   if (entry.state !== 'matched') {
     const more =
       unmatchedApplication(spec, referents) ?? missingProblem(BACKUP_CLASS, spec.backupClassName, referents);
-    return { problems: problemsOf(work, { path, ...more }) };
+    const lacksFiles = entry.state === 'missing' && spec.backupClassName === FILES_CLASS;
+    const ofFiles = lacksFiles ? absentFilesClassProblems(object, input) : [];
+    return { problems: [...problemsOf(work, { path, ...more }), ...ofFiles] };
   }
   const isOfParameter = work.state === 'failed' && entry.strategyRef.kind === JOB_BACKUP_STRATEGY.kind;
   const more = isOfParameter
