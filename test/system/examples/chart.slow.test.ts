@@ -95,6 +95,8 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     ['config: {cronJob: on}', /cronJob/],
     ['extraArgs: [--grace=120]', /--grace=120 in extraArgs has no unit/],
     ['extraArgs: [--grace, "0.5", --health]', /--grace 0.5 in extraArgs has no unit/],
+    ['extraArgs: [--grace 120]', /--grace 120 in extraArgs has a space after the flag/],
+    ['extraArgs: [--health, --grace 2m]', /--grace 2m in extraArgs has a space after the flag/],
     ['config: {budgets: {maxCreate: 1}}', /maxCreate/],
     ['{config: {cronJob: off}, handover: [cronJob]}', /config.cronJob/],
   ])('rejects %s', (values, error) => expect(render(values, 'CronJob')).rejects.toThrow(error));
