@@ -41,7 +41,7 @@ export function extensionOf(image: string): Extension | undefined {
 
 /** Parts of an extension, such as postgis_topology, come with it. */
 export function extensionNamed(name: string): Extension | undefined {
-  return EXTENSIONS.find((one) => one.name === name.replace(/^postgis_.*/, 'postgis'));
+  return EXTENSIONS.find((one) => one.name === name.replace(/^(postgis_|address_standardizer).*/, 'postgis'));
 }
 
 /**
@@ -50,6 +50,20 @@ export function extensionNamed(name: string): Extension | undefined {
  */
 export function declaredExtension(name: string): Extension | undefined {
   return extensionNamed(name) ?? EXTENSIONS.find((one) => one.image.test(name));
+}
+
+/** The extensions that come with PostgreSQL, and so with each class. */
+const BUNDLED: ReadonlySet<string> = new Set(
+  `adminpack amcheck autoinc bloom btree_gin btree_gist citext cube dblink dict_int dict_xsyn earthdistance file_fdw
+  fuzzystrmatch hstore insert_username intagg intarray isn lo ltree moddatetime old_snapshot pageinspect
+  pg_buffercache pg_freespacemap pg_logicalinspect pg_prewarm pg_stat_statements pg_surgery pg_trgm pg_visibility
+  pg_walinspect pgcrypto pgrowlocks pgstattuple plpgsql postgres_fdw refint seg sslinfo tablefunc tcn
+  tsm_system_rows tsm_system_time unaccent uuid-ossp xml2`.split(/\s+/),
+);
+
+/** Whether a restore test may need an image of the user's own. It skips pgaudit, because no table can depend on that. */
+export function lacksClass(name: string): boolean {
+  return !BUNDLED.has(name) && name !== 'pgaudit' && extensionNamed(name)?.className === undefined;
 }
 
 /** The extension whose class must be chosen. The class of an earlier one in the table also has the later ones. */

@@ -124,6 +124,17 @@ test.each([
     ],
     'pgvector Cluster pg',
   ],
+  [
+    'a Cluster with extensions and libraries that need no class',
+    [
+      cluster({
+        postgresql: { shared_preload_libraries: ['auto_explain', 'pg_failover_slots'] },
+        bootstrap: { initdb: { postInitSQL: ['CREATE EXTENSION "uuid-ossp"'] } },
+      }),
+      creating([{ name: 'pgcrypto' }, { name: 'pgaudit' }]),
+    ],
+    'postgres Cluster pg',
+  ],
   ['Alertmanager', [claim(), server('quay.io/prometheus/alertmanager:v0.28.1', '/alertmanager')], FILES],
   ['PostgREST', [claim(), server('postgrest/postgrest:v13', '/files')], FILES],
   ["a database's web client", [claim(), server('redis/redisinsight:2', '/data')], FILES],
@@ -207,6 +218,16 @@ test.each([
     'a Cluster that mounts vchord',
     [mounted('pgvector', 'vchord')],
     /extension vchord.*\n# Fix: .*with an IMAGE that has/,
+  ],
+  [
+    'a Cluster that preloads vchord',
+    [cluster({ postgresql: { shared_preload_libraries: ['vchord.so'] } })],
+    /need the extension vchord,.*\n# Fix: add `backups: { classes: { postgres-pg:/,
+  ],
+  [
+    'a Cluster whose Database has extensions without a class',
+    [cluster({}), creating(['vector', 'pg_partman', 'citext', 'hll'].map((name) => ({ name })))],
+    /extensions pg_partman and hll,.*\n# Fix: add `backups: { classes: { postgres-pg:/,
   ],
   [
     "a server's other claim",
@@ -308,6 +329,20 @@ test('the Plans have retention, tests and their own times, and the databases of 
   expect(new Set(minutes).size).toBe(4);
   expect([minutes[1] - minutes[0], minutes[3] - minutes[2]]).toEqual([30, 30]);
   expect((await suggest([...WIKI, ...elsewhere], '-n', 'shop')).plans).toEqual(plans.slice(2));
+});
+
+test.each([
+  ['a database', [database({})], 'backups are not encrypted with the class postgres'],
+  ['files', [claim(), deployment()], 'backups fail with the class files'],
+  ['both', WIKI, 'backups are not encrypted with the class postgres, and backups fail with the class files'],
+])('each namespace with %s gets one note about its passphrase', async (_title, objects, result) => {
+  const { text } = await suggest([
+    ...objects,
+    ...objects.map((one) => named(one.metadata.name, one, 'blog')),
+  ]);
+  expect(text.match(/\w+\/backup-encryption[^.]*/g)).toEqual(
+    ['blog', 'shop'].map((one) => `${one}/backup-encryption is not in the manifests; without it, ${result}`),
+  );
 });
 
 test('an unknown extension image gets a note', async () => {

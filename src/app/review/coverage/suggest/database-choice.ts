@@ -10,10 +10,15 @@ import {
   extensionNamed,
   extensionOf,
   extensionValues,
+  lacksClass,
   leadingExtension,
 } from '#backups/database/extensions.ts';
 import { type ClaimMounts, mountedDirectory } from '#backups/database/file-mount.ts';
-import { createdExtensions, mountedExtensions } from '#backups/database/operators/cloudnative-pg.ts';
+import {
+  createdExtensions,
+  mountedExtensions,
+  preloadedLibraries,
+} from '#backups/database/operators/cloudnative-pg.ts';
 import { listensOnStandardPort, serversOf } from '#backups/database/server.ts';
 import { classFor, parseImage, type ServerImage } from '#backups/database/server-image.ts';
 import { writersOf } from '#backups/files/claim.ts';
@@ -46,6 +51,12 @@ export function applicationFor(object: KubeObject): Application {
   return { apiGroup: group, kind, name };
 }
 
+/** A test skips an extension that no table uses. Those that Minutehand knows by name exist for tables. */
+function lackText(names: readonly string[]): string {
+  const verb = names.some(extensionNamed) ? 'need' : 'may need';
+  return `its restore tests ${verb} the ${names.length > 1 ? 'extensions' : 'extension'} ${listed(names)}, which no built-in class has`;
+}
+
 export function chooseForServer(
   object: KubeObject,
   server: ServerImage,
@@ -54,15 +65,21 @@ export function chooseForServer(
   const application = applicationFor(object);
   const ofImage = server.engine === 'postgres' ? extensionOf(server.image) : undefined;
   const mounted = mountedExtensions(object);
-  const created = createdExtensions(object, databases).map(extensionNamed);
-  const extension = leadingExtension([ofImage, ...mounted.map(declaredExtension), ...created]);
-  const className = extension ? extensionClassName(extension, application) : (classFor(server) ?? '');
-  const image =
-    mounted.map(declaredExtension).includes(extension) && extension !== ofImage ? undefined : server.image;
-  if (extension && !extension.className && !inventory.find(BACKUP_CLASS, '', className))
+  const created = createdExtensions(object, databases);
+  // A test skips a library that it cannot load, so only those of known extensions count.
+  const declared = [...created, ...preloadedLibraries(object)].map(extensionNamed);
+  const extension = leadingExtension([ofImage, ...mounted.map(declaredExtension), ...declared]);
+  const classless = [...new Set([...(extension ? [extension.name] : []), ...created])].filter(lacksClass);
+  const builtIn = extension?.className ?? classFor(server) ?? '';
+  const className = classless.length > 0 ? extensionClassName(undefined, application) : builtIn;
+  const isMounted = mounted.some((name) => {
+    const own = declaredExtension(name);
+    return own ? own !== ofImage : created.includes(name.replaceAll('-', '_'));
+  });
+  if (classless.length > 0 && !inventory.find(BACKUP_CLASS, '', className))
     return {
-      why: `its restore tests need the extension ${extension.name}, which no built-in class has`,
-      fix: `add ${extensionValues(className, server.isNameOnly ? undefined : image)} to the chart's values, and repeat this command`,
+      why: lackText(classless),
+      fix: `add ${extensionValues(className, server.isNameOnly || isMounted ? undefined : server.image)} to the chart's values, and repeat this command`,
     };
   const lacksVersion = server.version === undefined && protocolOf(server.engine) !== 'mysql';
   const note = `${server.image} states no version. Add it in the annotation minutehand.dev/parameter.serverVersion.`;

@@ -14,6 +14,7 @@ import { isFilesClass, type Parameters, SWITCH_TO_FILES } from '#backups/storage
 import { keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { CLAIM } from '#core/object/resource.ts';
+import { listed } from '#core/text/plural.ts';
 import { forbiddenJobsProblem, forbidsJobsIn, schedulerFor } from '#health/next-run/scheduler.ts';
 import { type Choice, FILES_CLASS, type Refusal, type SuggestInput } from './suggestion.ts';
 
@@ -68,8 +69,8 @@ export function clusterComments(choices: readonly Choice[], input: SuggestInput)
   ];
 }
 
-/** An object that a Plan needs in its namespace, and why. */
-type Need = readonly [kind: string, name: string, why: string];
+/** An object that a Plan needs in its namespace. The output has each `why` only once, but always has the `result`. */
+type Need = readonly [kind: string, name: string, why: string, result?: string];
 
 function storageNeed({ bucket, claim }: Parameters): Need {
   if (claim && !bucket) return [CLAIM.kind, claim, 'Backups are stored on it (docs/backups/storage.md).'];
@@ -77,14 +78,34 @@ function storageNeed({ bucket, claim }: Parameters): Need {
   return ['Secret', storageSecretOf(bucket ?? ''), why];
 }
 
-function encryptionNeed(parameters: Parameters): Need {
-  const required = requiredEncryptionSecret(parameters, true);
-  const result = required ? 'backups fail' : 'Backups are not encrypted';
-  const why = `Without its key PASSPHRASE, ${result} (docs/backups/storage.md#encryption).`;
-  return ['Secret', required ?? DEFAULT_ENCRYPTION_SECRET, why];
+/** The classes of a namespace's Plans, with their parameters. */
+type Classes = readonly (readonly [name: string, parameters: Parameters])[];
+
+/** One need for each Secret. What its absence does depends on the class. */
+function encryptionNeeds(classes: Classes): readonly Need[] {
+  const uses = classes.map(([name, parameters]) => ({
+    name,
+    required: requiredEncryptionSecret(parameters, true),
+  }));
+  return [...Map.groupBy(uses, ({ required }) => required ?? DEFAULT_ENCRYPTION_SECRET)].map(
+    ([secret, own]) => {
+      const results = [...Map.groupBy(own, ({ required }) => (required ? 'fail' : 'are not encrypted'))].map(
+        ([result, some]) => {
+          const names = [...new Set(some.map(({ name }) => name))].sort();
+          return `backups ${result} with the ${names.length > 1 ? 'classes' : 'class'} ${listed(names, Infinity)}`;
+        },
+      );
+      const why = 'It needs the key PASSPHRASE (docs/backups/storage.md#encryption).';
+      return ['Secret', secret, why, `; without it, ${results.join(', and ')}`];
+    },
+  );
 }
 
-function absenceComment([kind, name, why]: Need, namespace: string, input: SuggestInput): string | [] {
+function absenceComment(
+  [kind, name, why, result = '']: Need,
+  namespace: string,
+  input: SuggestInput,
+): string | [] {
   const { state } = input.lookUp({
     group: '',
     kind,
@@ -94,7 +115,7 @@ function absenceComment([kind, name, why]: Need, namespace: string, input: Sugge
   });
   if (state === 'found') return [];
   const absence = input.inventory.isLive ? 'does not exist' : 'is not in the manifests';
-  return `${keyText({ group: '', kind, namespace, name })} ${state === 'missing' ? absence : 'could not be read'}. ${why}`;
+  return `${keyText({ group: '', kind, namespace, name })} ${state === 'missing' ? absence : 'could not be read'}${result}. ${why}`;
 }
 
 function schedulerComments(plan: KubeObject, input: SuggestInput): readonly string[] {
@@ -114,21 +135,31 @@ function schedulerComments(plan: KubeObject, input: SuggestInput): readonly stri
     : [`It is not known whether ticks may create Jobs in ${namespace}. If not, ${fix}.`];
 }
 
-/** What the namespace lacks for a Plan. Without its class, the chart's defaults count. */
-export function namespaceComments(choice: Choice, plan: KubeObject, input: SuggestInput): readonly string[] {
+/** Without its class, the chart's defaults count. */
+function parametersOf(choice: Choice, input: SuggestInput): Parameters {
   const entry = entryOf(choice, input);
-  const parameters = entry.state === 'matched' ? entry.parameters : {};
-  const defaults: Parameters =
-    choice.className === FILES_CLASS && entry.state !== 'matched' ? { format: 'files' } : {};
-  const isPlain = endsEncryption(parameters);
-  const needs = [
-    storageNeed(parameters),
-    ...(isPlain ? [] : [encryptionNeed({ ...defaults, ...parameters })]),
+  if (entry.state === 'matched') return entry.parameters;
+  return choice.className === FILES_CLASS ? { format: 'files' } : {};
+}
+
+/** What a namespace lacks for its Plans. */
+export function namespaceComments(
+  namespace: string,
+  plans: readonly { readonly choice: Choice; readonly plan: KubeObject }[],
+  input: SuggestInput,
+): readonly string[] {
+  const classes: Classes = plans.map(({ choice }) => [choice.className, parametersOf(choice, input)]);
+  const { plain = [], encrypted = [] } = Object.groupBy(classes, ([, parameters]) =>
+    endsEncryption(parameters) ? 'plain' : 'encrypted',
+  );
+  const needs = [...classes.map(([, parameters]) => storageNeed(parameters)), ...encryptionNeeds(encrypted)];
+  const comments = [
+    ...needs.flatMap((need) => absenceComment(need, namespace, input)),
+    ...plain.map(
+      ([name]) =>
+        `BackupClass ${name} stores unencrypted Backups. To encrypt them, remove its parameter encryption.`,
+    ),
+    ...plans.flatMap(({ plan }) => schedulerComments(plan, input)),
   ];
-  const plain = `BackupClass ${choice.className} stores unencrypted Backups. To encrypt them, remove its parameter encryption.`;
-  return [
-    ...needs.flatMap((need) => absenceComment(need, plan.metadata.namespace ?? '', input)),
-    ...(isPlain ? [plain] : []),
-    ...schedulerComments(plan, input),
-  ];
+  return [...new Set(comments)];
 }

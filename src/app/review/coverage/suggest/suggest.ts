@@ -144,10 +144,7 @@ export function suggestPlans(
       return { choice, plan: planOf(choice, { namespace, name, minute: minutes[index] ?? 0 }) };
     });
     return [
-      {
-        namespace,
-        comments: [...new Set(plans.flatMap(({ choice, plan }) => namespaceComments(choice, plan, input)))],
-      },
+      { namespace, comments: namespaceComments(namespace, plans, input) },
       ...plans.map(({ choice: { subject, notes = [] }, plan }) => ({
         namespace,
         comments: [subject, ...notes],
