@@ -15,8 +15,9 @@ export function readWriters(text: string): readonly Application[] {
   return (text.match(/[^\s,]+/g) ?? []).map((item) => {
     const [, type = '', name = ''] = /^([^/]+)\/([a-z0-9](?:[-.a-z0-9]*[a-z0-9])?)$/.exec(item) ?? [];
     const kind = KINDS.find(([pattern]) => pattern.test(type))?.[1];
+    const hint = item.includes('/') ? '' : '; if nothing needs to stop, write ""';
     if (kind === undefined)
-      throw new Error("is not a list of deployment/NAME and statefulset/NAME in the Plan's namespace");
+      throw new Error(`is not a list of deployment/NAME and statefulset/NAME in the Plan's namespace${hint}`);
     return { apiGroup: 'apps', kind, name };
   });
 }

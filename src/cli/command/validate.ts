@@ -85,7 +85,7 @@ async function run(flags: Flags, io: Io): Promise<ExitCode> {
       ...style,
       lineOf,
       shortensRepeats: source.kind === 'repository' && !flags.verbose,
-    }) + closingText(document());
+    }) + closingText(document(), source.kind === 'repository');
   const pathOf = repositoryPaths({
     root: io.cwd,
     isBuilt: source.kind === 'kustomization',

@@ -48,6 +48,8 @@ export interface UnresolvedInput extends Unresolved {
   readonly holdsSchedule?: boolean;
   /** The other side of the diff renders this input. */
   readonly isRenderedOnOtherSide?: boolean;
+  /** The input is only a part of its object's build, and the other side of the diff has that object without it. */
+  readonly isPartOfKeptObject?: boolean;
   /**
    * Set if more is known about how the input is deployed. `unused`: nothing deploys the file. `optional`: the same,
    * and it belongs to a component, which exists before and after its users. `referent`: the object was evaluated, but

@@ -2,6 +2,7 @@ import { mkdir, rename, symlink } from 'node:fs/promises';
 import { basename, dirname, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
 import { cronJob, inDirectory } from '#test/support/repository-files.ts';
+import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import {
   argo,
@@ -13,6 +14,7 @@ import {
   manifest,
   REPO_URL,
   release,
+  review,
   SOURCE,
 } from './support.ts';
 
@@ -136,6 +138,12 @@ test.each<[string, Files, string[]]>([
   expect(await guardsOf(NESTED, edits)).toMatchObject({ guards });
 });
 
+test('validate does not say that it checked nothing after it has found a failed build', async () => {
+  const cwd = await temporaryFolder({ ...FLUX, ...sparse('cluster', 'typo') });
+  const { stdout } = await runMinutehand(['validate', '--repo=.'], { cwd });
+  expect(stdout).toMatch(/BuildFailed.*\nNo schedule was checked: none was rendered/s);
+});
+
 const including = (toPath?: string): Files => ({
   'cluster/source.yaml': source({ include: [{ repository: { name: 'shared' }, toPath }] }),
 });
@@ -151,6 +159,19 @@ test.each<[string, Files]>([
 ])('an included directory that %s is unresolved', async (_name, edits) => {
   const { guards, found } = await guardsOf(FLUX, edits);
   expect([guards, found]).toEqual([[], ['added other-repository']]);
+});
+
+const VENDORED = { ...FLUX, ...including('./app/vendor/shared') };
+
+test.each([
+  ['loses', VENDORED, FLUX],
+  ['gains', FLUX, VENDORED],
+])('a Kustomization that %s an included directory stays, and is unresolved', async (verb, base, head) => {
+  const { guards, comment } = await review(base, head, 'unresolved');
+  expect([guards, await comment()]).toEqual([
+    ['unresolved'],
+    expect.stringContaining(`${verb} files that were not read`),
+  ]);
 });
 
 test("the cluster's own directory can list an included directory", async () => {

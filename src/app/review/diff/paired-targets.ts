@@ -90,7 +90,11 @@ function comparable(target: Target, other: Target, others: readonly Target[]): T
     unresolved: target.unresolved
       .filter((one) => open.has(one.id) || !isHidden(one))
       .map((one) => {
-        if (open.has(one.id) || !(delivering.has(one.id) || declared().has(one.id))) return one;
+        if (open.has(one.id)) return one;
+        if (!delivering.has(one.id) && !declared().has(one.id)) {
+          const isKept = one.reason === 'other-repository' && one.object && declared().has(keyId(one.object));
+          return isKept ? { ...one, isPartOfKeptObject: true } : one;
+        }
         const holdsSchedule = one.holdsSchedule || delivering.has(one.id);
         return { ...one, holdsSchedule, isRenderedOnOtherSide: true };
       }),

@@ -129,6 +129,7 @@ test.each([
     'Deployment wokrer must be stopped, but does not exist',
   ],
   ['a writer in another namespace', 'books/deployment/web', () => {}, 'is not a list of deployment/NAME'],
+  ['none as the writer', 'none', () => {}, 'if nothing needs to stop, write ""'],
   ['another pod on the claim', undefined, (site) => site.put(SHELL), 'still mounted by the pod shell'],
   [
     'pods that cannot be read',

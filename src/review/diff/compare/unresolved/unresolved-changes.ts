@@ -47,6 +47,8 @@ export interface UnresolvedChange extends Unresolved {
   readonly touchesSchedule: boolean;
   /** The object is on both sides, and one of them renders it. */
   readonly isRenderedOnOtherSide?: boolean;
+  /** The object is on both sides, and only this part of its build is added or removed. */
+  readonly isPartOfKeptObject?: boolean;
   /** It edits the values of a local chart that has a schedule, or repairs a build that has one. */
   readonly feedsSchedule?: boolean;
   /** It was validated, and no build depends on it. It is listed to show its lines, and matches no guard. */
@@ -153,9 +155,11 @@ function declaresClaim({ content }: UnresolvedInput): boolean {
 
 function entryOf(
   input: UnresolvedInput,
-): Unresolved & Pick<UnresolvedChange, 'isBehindFailedBuild' | 'holdsData' | 'feedsSchedule'> {
+): Unresolved &
+  Pick<UnresolvedChange, 'isBehindFailedBuild' | 'holdsData' | 'feedsSchedule' | 'isPartOfKeptObject'> {
   return {
     ...toUnresolved(input),
+    ...(input.isPartOfKeptObject && { isPartOfKeptObject: true }),
     ...(input.isBehindFailedBuild && { isBehindFailedBuild: true, holdsData: declaresClaim(input) }),
     ...(input.isRenderedOnOtherSide &&
       input.holdsSchedule &&
@@ -236,6 +240,14 @@ function subjectOf({ object, file, target }: UnresolvedChange): string {
   return `${object === undefined ? input : keyText(object)}${target === undefined ? '' : ` in ${target}`}`;
 }
 
+function changeText({ change, isPartOfKeptObject }: UnresolvedChange): string {
+  if (change === 'unknown') return 'not compared';
+  if (!isPartOfKeptObject) return change;
+  return change === 'removed'
+    ? 'loses files that were not read, and may delete their objects'
+    : 'gains files that were not read';
+}
+
 export function unresolvedSentence(one: UnresolvedChange, all: readonly UnresolvedChange[]): string {
   const { message, change, reason } = one;
   if (reason === 'target-not-found') return message;
@@ -249,7 +261,7 @@ export function unresolvedSentence(one: UnresolvedChange, all: readonly Unresolv
     return `${subject} ${change === 'added' ? 'is no longer rendered' : 'was not rendered before this change'}: ${message}`;
   if (change === 'removed' && all.some(breaksBuild))
     return `${subject} is removed, or hidden by the failed build: ${message}`;
-  return `${subject} ${change === 'unknown' ? 'not compared' : change}: ${message}`;
+  return `${subject} ${changeText(one)}: ${message}`;
 }
 
 export function valueChangeText({ path, before, after }: ValueChange): string {
