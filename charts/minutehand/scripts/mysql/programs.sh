@@ -113,7 +113,7 @@ print_trigger_trial() {
 note_hidden_routine_grants() {
   local db=$1
   if ! keeps_present "$db" routines && [ -n "$(print_program_drops "$db" "kind NOT IN ('EVENT', 'TRIGGER')")" ]; then
-    remark note "Any grants on single routines of $db are gone, because the user $DB_USER cannot read them." \
+    remark warning "Any grants on single routines of $db are gone, because the user $DB_USER cannot read them." \
       'Grant them again, or restore as root to keep them.'
   fi
 }

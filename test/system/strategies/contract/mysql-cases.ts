@@ -67,7 +67,11 @@ export async function describeMysql(format: Format) {
     const original = await shop.sql(VISITS_STATE);
     await shop.backUp();
     expect(shop.site.newest().contents.uncertain).toBeUndefined();
-    expect(await shop.restoresExactly()).toContain('note: Any grants on single routines of shop are gone');
+    // Only on MariaDB does this user have routines.
+    const message = await shop.restoresExactly();
+    expect(message.includes('warning: Any grants on single routines of shop are gone'), message).toBe(
+      format === 'mariadb',
+    );
     expect(await shop.sql(VISITS_STATE)).toBe(original);
   });
 
