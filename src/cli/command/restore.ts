@@ -149,7 +149,9 @@ function reviewerOf(io: Io, flags: Flags): Reviewer {
       );
     },
     async approve(count) {
-      if (yes || (await io.confirm?.(`Overwrite the data of ${plural(count, 'application')}?`))) return true;
+      const condition = flags.lost && !flags['without-undo'] ? ', unless that data has survived' : '';
+      const question = `Overwrite the data of ${plural(count, 'application')}${condition}?`;
+      if (yes || (await io.confirm?.(question))) return true;
       const advice = io.confirm ? '' : '; without a terminal, confirm with --yes';
       printNotice(io, notice(`nothing was restored${advice}`, 'error'));
       return false;

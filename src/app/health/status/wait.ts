@@ -5,6 +5,8 @@ import type { Call, Session } from '#app/session/load/session.ts';
 import type { Optional, WriteOptions } from '#app/session/options.ts';
 import { invalidOptions, MinutehandError, notice } from '#app/session/result.ts';
 import { BACKUP } from '#backups/api/resources.ts';
+import { endedWithoutData } from '#backups/driver/backup/empty-target.ts';
+import { isUndoName } from '#backups/restore/undo-backup.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
@@ -139,6 +141,16 @@ async function hasEnded(session: Session, name: string, pods: readonly KubeObjec
   return read.state === 'found' && ['succeeded', 'failed'].includes(jobPhase(read.object));
 }
 
+/** An undo Backup of a lost application finds no data. That is no failure, and the result says so. */
+function troubleOf(
+  { metadata }: KubeObject,
+  job: string,
+  pods: readonly KubeObject[],
+  events: readonly KubeObject[],
+): ReturnType<typeof jobCause> {
+  return isUndoName(metadata.name) && pods.some(endedWithoutData) ? undefined : jobCause(job, pods, events);
+}
+
 /** Reads the pods and events of a run, a restore or a Backup's test, and finds the cause as `status` does. */
 async function inspect(
   session: Session,
@@ -155,7 +167,7 @@ async function inspect(
   const phase =
     [own ?? [], ofPods].flat().join(', ') ||
     (listing.state === 'read' ? UNTOUCHED : 'unfinished; its pods cannot be read');
-  const cause = listing.state === 'read' ? jobCause(job, pods, events) : undefined;
+  const cause = listing.state === 'read' ? troubleOf(object, job, pods, events) : undefined;
   // The result states the cause of a failure.
   if (object.apiVersion.startsWith(BACKUP.group) && (await hasEnded(session, job, pods))) {
     const ending = ofPods.includes('pod Succeeded') ? 'pod Succeeded' : 'pod Failed';

@@ -12,10 +12,13 @@ import type { KubeObject } from '#core/object/object.ts';
 /** `NO_DATABASE_STATUS` in the shipped script shared/fail.sh. */
 const NO_DATABASE_STATUS = 66;
 
+export function endedWithoutData(pod: KubeObject): boolean {
+  return terminationsOf(pod).some(({ exitCode }) => exitCode === NO_DATABASE_STATUS);
+}
+
 /** Whether the last attempt of a shipped dump has confirmed that there is no database. */
 export function foundNoDatabase(pods: readonly KubeObject[], job: KubeObject): boolean {
-  const ends = ownPods(pods, job).slice(-1).flatMap(terminationsOf);
-  return hasScript(job, 'contents.sh') && ends.some(({ exitCode }) => exitCode === NO_DATABASE_STATUS);
+  return hasScript(job, 'contents.sh') && ownPods(pods, job).slice(-1).some(endedWithoutData);
 }
 
 /** The API has no phase for a skipped run. Without `completedAt`, alerts ignore the BackupJob. */

@@ -3,13 +3,14 @@
 import type { RestoreDocument, RestoreRow, WorkloadRow } from '#app/backups/restore/document.ts';
 import { readOrderMessage } from '#backups/api/order-message.ts';
 import type { Parameters } from '#backups/api/parameters.ts';
+import { acceptAnnotation } from '#backups/data-loss/data-loss-findings.ts';
 import { targetArgument } from '#backups/restore/moved-application.ts';
 import { restoreArguments } from '#backups/stop/stop-record.ts';
 import type { CommonFlags } from '#cli/args/flags.ts';
 import { cancelRestoreText, followUp, kubectlCommand } from '#cli/output/follow-up.ts';
 import { listed, plural } from '#core/text/plural.ts';
 import { formatDuration } from '#core/time/duration.ts';
-import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts';
 import { linesText } from './restore-text.ts';
 
 type Flags = CommonFlags & {
@@ -65,9 +66,9 @@ function undoLines({ rows, namespace, flags }: Application): readonly string[] {
   // An application takes one restore at a time.
   const wait = commands.length > 1 ? ['--wait=1h'] : [];
   return [
-    ...(undos.some(({ state }) => state === 'not-needed')
-      ? ['The target had no database, so it needed no backup.']
-      : []),
+    ...rows
+      .filter(({ undo }) => undo?.state === 'not-needed' && undos.includes(undo))
+      .map(({ plan }) => `The target of Plan ${namespace}/${plan} had no data, so it needed no undo Backup.`),
     ...commands.map((words) => `To undo it: ${followUp([...words, ...wait], { ...flags, namespace })}`),
     ...undos.flatMap(({ backup, lacking = [] }) =>
       lacking.length > 0
@@ -164,6 +165,12 @@ function doubtLines(application: Application): readonly string[] {
         ? `Plan ${namespace}/${plan} was left alone, because its data has probably survived.`
         : `Plan ${namespace}/${plan} was not restored, because you must choose between its current data and a Backup.`,
     ),
+    ...doubted.flatMap(({ plan, hasSurvived, unconfirmed }) => {
+      const takenAt = hasSurvived ? parseInstant(unconfirmed?.takenAt ?? '') : undefined;
+      return takenAt === undefined
+        ? []
+        : `To keep the current data, annotate Plan ${plan} in Git: ${acceptAnnotation(takenAt)}`;
+    }),
     ...commands.map((command) => `To overwrite the current data: ${command}`),
     ...(later.length > 0
       ? [`After your choice, restore the rest of the application: ${repeatRows(application, later)}`]
