@@ -248,8 +248,9 @@ test('a survivor with whenScaled: Delete does not hold up the lost database of i
     },
   );
   await site.addPlan('jobs', 'queue', { claim: 'jobs', stop: 'deployment/worker' }).backUp();
-  await site.rebuild({ db: 'lost' }).command(LOST);
+  const { stdout } = await site.rebuild({ db: 'lost' }).command(LOST);
   expect(changesOf(site)).toBe('restore db, stop worker');
+  expect(stdout).toContain('To keep the current data, annotate Plan jobs in Git: minutehand.dev/accept-size');
 });
 
 test.each([LOST, 'restore --all --yes'])(
