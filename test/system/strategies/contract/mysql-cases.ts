@@ -67,11 +67,7 @@ export async function describeMysql(format: Format) {
     const original = await shop.sql(VISITS_STATE);
     await shop.backUp();
     expect(shop.site.newest().contents.uncertain).toBeUndefined();
-    // Only on MariaDB does this user have routines.
-    const message = await shop.restoresExactly();
-    expect(message.includes('warning: Any grants on single routines of shop are gone'), message).toBe(
-      format === 'mariadb',
-    );
+    expect(await shop.restoresExactly()).toContain('warning: Any grants on single routines of shop are gone');
     expect(await shop.sql(VISITS_STATE)).toBe(original);
   });
 
