@@ -26,3 +26,6 @@ export function hasUnconfirmedCreate(backupJob: KubeObject): boolean {
   const reason = readyReasonOf(backupJob);
   return reason === JOB_STARTING || reason === JOB_REJECTED;
 }
+
+/** `NO_DATABASE_STATUS` in the shipped script shared/fail.sh. */
+export const NO_DATABASE_STATUS = 66;

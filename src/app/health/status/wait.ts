@@ -4,8 +4,8 @@ import { objectsIn } from '#app/session/load/list.ts';
 import type { Call, Session } from '#app/session/load/session.ts';
 import type { Optional, WriteOptions } from '#app/session/options.ts';
 import { invalidOptions, MinutehandError, notice } from '#app/session/result.ts';
+import { NO_DATABASE_STATUS } from '#backups/api/ready-reasons.ts';
 import { BACKUP } from '#backups/api/resources.ts';
-import { endedWithoutData } from '#backups/driver/backup/empty-target.ts';
 import { isUndoName } from '#backups/restore/undo-backup.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -148,7 +148,9 @@ function troubleOf(
   pods: readonly KubeObject[],
   events: readonly KubeObject[],
 ): ReturnType<typeof jobCause> {
-  return isUndoName(metadata.name) && pods.some(endedWithoutData) ? undefined : jobCause(job, pods, events);
+  const found = jobCause(job, pods, events);
+  const isEmpty = found?.cause.some((part) => part.kind === 'exit' && part.code === NO_DATABASE_STATUS);
+  return isEmpty && isUndoName(metadata.name) ? undefined : found;
 }
 
 /** Reads the pods and events of a run, a restore or a Backup's test, and finds the cause as `status` does. */

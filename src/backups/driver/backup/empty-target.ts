@@ -1,6 +1,6 @@
 /** A server without databases cannot be backed up. Before a restore, that is no failure. */
 
-import { NO_DATABASE } from '#backups/api/ready-reasons.ts';
+import { NO_DATABASE, NO_DATABASE_STATUS } from '#backups/api/ready-reasons.ts';
 import { ownPods, terminationsOf } from '#backups/driver/job/pod-reports.ts';
 import { hasScript } from '#backups/driver/job/pod-settings.ts';
 import type { Order } from '#backups/driver/order/order.ts';
@@ -9,16 +9,10 @@ import { statusOf, statusSteps } from '#backups/driver/order/status.ts';
 import type { OrderPlan } from '#core/kind/driver.ts';
 import type { KubeObject } from '#core/object/object.ts';
 
-/** `NO_DATABASE_STATUS` in the shipped script shared/fail.sh. */
-const NO_DATABASE_STATUS = 66;
-
-export function endedWithoutData(pod: KubeObject): boolean {
-  return terminationsOf(pod).some(({ exitCode }) => exitCode === NO_DATABASE_STATUS);
-}
-
 /** Whether the last attempt of a shipped dump has confirmed that there is no database. */
 export function foundNoDatabase(pods: readonly KubeObject[], job: KubeObject): boolean {
-  return hasScript(job, 'contents.sh') && ownPods(pods, job).slice(-1).some(endedWithoutData);
+  const ends = ownPods(pods, job).slice(-1).flatMap(terminationsOf);
+  return hasScript(job, 'contents.sh') && ends.some(({ exitCode }) => exitCode === NO_DATABASE_STATUS);
 }
 
 /** The API has no phase for a skipped run. Without `completedAt`, alerts ignore the BackupJob. */
