@@ -5,6 +5,7 @@ import type { Json, KubeObject } from '#core/object/object.ts';
 import { itemsAt, memberAt, scalarTextsAt, textAt } from '#core/object/value-at.ts';
 import { innermostMount, mountPathOf } from './data-volume.ts';
 import { engineIn } from './engine.ts';
+import { segmentsOf } from './file-mount.ts';
 import { imageOfProduct, majorOf, parseImage, serverImage } from './server-image.ts';
 import { isDeclared, nameOf, type PodContainer, sourcesOf, textOf } from './variables.ts';
 
@@ -47,10 +48,7 @@ const wordsOf = (container: Json): string[] =>
 
 /** Joins paths without empty segments, so that a trailing slash makes no difference. */
 function joined(...paths: readonly string[]): string {
-  return paths
-    .flatMap((path) => path.split('/'))
-    .filter((segment) => segment !== '' && segment !== '.')
-    .join('/');
+  return paths.flatMap(segmentsOf).join('/');
 }
 
 /** The same image also runs clients, such as a sidecar with pg_dump. */

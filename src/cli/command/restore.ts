@@ -140,16 +140,15 @@ function backupFirstOf({
 function reviewerOf(io: Io, flags: Flags): Reviewer {
   const { yes } = flags;
   const ask = yes ? undefined : io.confirm;
+  const checksSurvival = flags.lost && !flags['without-undo'];
   return {
     offerBackup:
       ask && (() => ask('Back up the current data first, so that you can undo the restore?', true)),
     show(rows, cluster) {
-      printPreview(io, flags, cluster, (style) =>
-        restorePreviewText(rows, style, flags.lost && !flags['without-undo']),
-      );
+      printPreview(io, flags, cluster, (style) => restorePreviewText(rows, style, checksSurvival));
     },
     async approve(count) {
-      const condition = flags.lost && !flags['without-undo'] ? ', unless that data has survived' : '';
+      const condition = checksSurvival ? ', unless that data has survived' : '';
       const question = `Overwrite the data of ${plural(count, 'application')}${condition}?`;
       if (yes || (await io.confirm?.(question))) return true;
       const advice = io.confirm ? '' : '; without a terminal, confirm with --yes';

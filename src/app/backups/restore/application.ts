@@ -10,6 +10,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { HOUR } from '#core/time/units.ts';
 import type { WorkloadRow } from './document.ts';
 import { adopt, assertMayStop, awaitRecordedJobs, type Hold, openHold, release, stopAll } from './hold.ts';
+import { isLive } from './live.ts';
 import type { RestoreOptions } from './request.ts';
 import { restorePart } from './restore-part.ts';
 import { awaitTurn, eachPart, forAll, patience, plannedOf, type Run } from './run.ts';
@@ -37,9 +38,9 @@ async function restoreParts(run: Run, isNow: (part: Planned) => boolean, laterSt
 
 /** Checks all parts again, because the question or a backup may have taken long. Returns the workloads to stop. */
 async function checkAll(run: Run): Promise<readonly KubeObject[]> {
-  const { hold, options, isLive } = run;
+  const { hold, options } = run;
   const { session, namespace } = hold;
-  const found = isLive ? await survey(session, namespace, plannedOf(run)) : undefined;
+  const found = isLive(session) ? await survey(session, namespace, plannedOf(run)) : undefined;
   await eachPart(run, async (part) => {
     // Once `--lost` has judged a part, a backup that has begun meanwhile only delays it.
     if (part.isPresumedLost && part.undoPlan) await awaitTurn(run, part.request);
@@ -56,7 +57,9 @@ async function checkAll(run: Run): Promise<readonly KubeObject[]> {
 async function runSteps(run: Run): Promise<void> {
   const { hold, options } = run;
   const workloads = await checkAll(run);
-  const claims = run.isLive ? plannedOf(run).flatMap(({ request }) => request.files?.claim ?? []) : [];
+  const claims = isLive(hold.session)
+    ? plannedOf(run).flatMap(({ request }) => request.files?.claim ?? [])
+    : [];
   // A database whose server would stop with its workload is restored first.
   const servers = plannedOf(run).flatMap((part) => serverOf(part, workloads) ?? []);
   const others = workloads.filter((one) => !servers.includes(one));
@@ -104,7 +107,6 @@ async function restoreApplication(
     hold,
     options,
     parts,
-    isLive: session.origin === 'cluster' && options.dryRun === undefined,
   };
   let workloads: readonly WorkloadRow[];
   try {

@@ -23,6 +23,7 @@ import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { CLAIM } from '#core/object/resource.ts';
 import { textMember } from '#core/object/value-at.ts';
+import { isLive } from './live.ts';
 
 export interface FilesRequest {
   readonly backup: RestorePoint;
@@ -85,7 +86,7 @@ export async function checkFilesTarget(
   session: Session,
   request: FilesRequest,
 ): Promise<FilesTarget | undefined> {
-  const { store, origin, options, notices } = session;
+  const { store, notices } = session;
   const { backup, plan, target, original } = request;
   const { namespace } = backup.key;
   const found = await store.find({ group: target.apiGroup, kind: target.kind, namespace, name: target.name });
@@ -102,8 +103,7 @@ export async function checkFilesTarget(
     typeof chosen === 'string'
       ? chosen
       : (filesProblem(parameters, application, claims) ?? antiAffinityProblem(parameters));
-  if (problem !== undefined && origin === 'cluster' && options.dryRun === undefined)
-    throw new FilesNotReady('Rejected', problem);
+  if (problem !== undefined && isLive(session)) throw new FilesNotReady('Rejected', problem);
   if (problem !== undefined) notices.push(notice(problem, 'warning'));
   const antiAffinity = antiAffinityOf(parameters);
   const claim = claims?.find(({ metadata }) => metadata.name === dataClaim);

@@ -14,6 +14,7 @@ import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { listed } from '#core/text/plural.ts';
 import { judgedSummaryOf, type RestoreRow, summaryOf } from './document.ts';
 import { FilesNotReady } from './files-target.ts';
+import { isLive } from './live.ts';
 import { prepareRestore, type RestoreOptions } from './request.ts';
 import type { Selected, Selection, Subjects } from './select.ts';
 import { attempt, doubted, ended, holdBack, isPlanned, type Planned, type Restore } from './steps.ts';
@@ -100,16 +101,12 @@ async function checkSelection(context: Context, selected: Selected): Promise<Res
  * An obstacle is only a warning if nothing is written to a cluster: a RestoreJob from Git waits for the application to
  * stop. `--lost` first finds out whether the application has survived, and then needs no stop.
  */
-async function checkStops(
-  { session, options }: Context,
-  parts: readonly Restore[],
-): Promise<readonly Restore[]> {
+async function checkStops({ session }: Context, parts: readonly Restore[]): Promise<readonly Restore[]> {
   const found = await survey(session, parts[0]?.row.namespace ?? '', parts.filter(isPlanned));
-  const isLive = session.origin === 'cluster' && options.dryRun === undefined;
   return parts.map((part) => {
     if (!isPlanned(part)) return part;
     const obstacle = found.obstacleOf(part);
-    if (obstacle !== undefined && isLive && !part.isPresumedLost)
+    if (obstacle !== undefined && isLive(session) && !part.isPresumedLost)
       return ended(
         session,
         { ...part, error: part.request.files && new FilesNotReady('Rejected', obstacle) },

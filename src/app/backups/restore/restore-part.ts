@@ -2,6 +2,7 @@ import { MinutehandError, notice } from '#app/session/result.ts';
 import { type RecordedPart, withPart } from '#backups/stop/stop-record.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { owesStart, recordParts } from './hold.ts';
+import { isLive } from './live.ts';
 import { type RestoreRequest, withChosenBackups, withNodeAntiAffinity } from './request.ts';
 import { awaitTurn, patience, plannedOf, type Run } from './run.ts';
 import { type Planned, type Restore, withEnding } from './steps.ts';
@@ -12,7 +13,7 @@ import { type Ending, watchRestore } from './watch.ts';
 /** Undefined if the command does not wait for this RestoreJob. */
 function restoreWait(run: Run, laterStop: boolean): number | undefined {
   if (owesStart(run.hold) || laterStop) return Infinity;
-  return run.isLive && plannedOf(run).length > 1 ? patience(run) : run.options.waitSeconds;
+  return isLive(run.hold.session) && plannedOf(run).length > 1 ? patience(run) : run.options.waitSeconds;
 }
 
 /** All planned parts, so that a later command knows what is missing, and the RestoreJob that is created next. */

@@ -3,6 +3,7 @@
 import { HOUR } from '#core/time/units.ts';
 import { awaitOtherBackups } from './backup-first.ts';
 import { assertStillStopped, type Hold, owesStart } from './hold.ts';
+import { isLive } from './live.ts';
 import type { RestoreOptions, RestoreRequest } from './request.ts';
 import { attempt, holdBack, isPlanned, type Planned, type Restore } from './steps.ts';
 import { assertMayStillStart } from './submit.ts';
@@ -10,8 +11,6 @@ import { assertMayStillStart } from './submit.ts';
 export interface Run {
   readonly hold: Hold;
   readonly options: RestoreOptions;
-  /** Ticks will run what the command creates. */
-  readonly isLive: boolean;
   parts: readonly Restore[];
 }
 
@@ -48,7 +47,8 @@ export function patience({ hold, options: { waitSeconds = 0 } }: Run): number {
 /** Waits for a backup that a slot has started meanwhile, and checks that the next step may still be taken. */
 export async function awaitTurn(run: Run, request: RestoreRequest): Promise<void> {
   const { hold, options } = run;
-  if (run.isLive && !options.despiteRunning) await awaitOtherBackups(hold.session, request, patience(run));
+  if (isLive(hold.session) && !options.despiteRunning)
+    await awaitOtherBackups(hold.session, request, patience(run));
   await assertMayStillStart(hold.session, request, options);
   await assertStillStopped(hold);
 }

@@ -17,6 +17,7 @@ import { BACKUP, BACKUP_CLASS, JOB_DRIVER_GROUP, RESTORE_JOB } from '#backups/ap
 import { isOpenOrder } from '#backups/restore/open-restores.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { isLive } from './live.ts';
 import type { RestoreOptions, RestoreRequest } from './request.ts';
 
 export async function assertMayStart(
@@ -72,7 +73,7 @@ export async function awaitRestore(
   shouldEnd: WaitHooks['shouldEnd'],
 ): Promise<KubeObject> {
   const isAtRisk = await mayCozystackFail(session, backup);
-  if (session.origin !== 'cluster' || session.options.dryRun !== undefined) {
+  if (!isLive(session)) {
     if (isAtRisk) session.notices.push(notice(`${NEEDS_RESTORE_POLICY}: ${RESTORE_POLICY.fix}`));
     return created;
   }

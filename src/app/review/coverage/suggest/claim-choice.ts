@@ -4,6 +4,7 @@ import { operatedServer, operatorOwner } from '#backups/database/operators/index
 import { requestOf } from '#backups/database/sizes.ts';
 import { filesProblem } from '#backups/files/claim.ts';
 import { filesUser } from '#backups/files/user.ts';
+import { FILES_CLASS } from '#backups/storage/formats.ts';
 import { isUncertain } from '#core/kind/backup-rules.ts';
 import { typeId } from '#core/model/observed.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -12,7 +13,7 @@ import { DEPLOYMENT, STATEFUL_SET } from '#core/object/resource.ts';
 import { textAt } from '#core/object/value-at.ts';
 import { listed } from '#core/text/plural.ts';
 import { applicationFor, chooseForDatabase, chooseForServer } from './database-choice.ts';
-import { type Choice, EXEMPT, FILES_CLASS, RENDER, type Refusal, type SuggestInput } from './suggestion.ts';
+import { type Choice, EXEMPT, RENDER, type Refusal, type SuggestInput } from './suggestion.ts';
 
 const MAX_GIB = 10;
 const VOLUME_TOOL = 'back it up with a tool for volumes, such as VolSync';

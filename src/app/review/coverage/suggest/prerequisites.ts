@@ -10,13 +10,13 @@ import { BACKUP_CLASS, JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
 import { STOP_ANNOTATION } from '#backups/api/stop-annotation.ts';
 import { engineIn, engineOf } from '#backups/database/engine.ts';
 import { storageSecretOf } from '#backups/storage/bucket.ts';
-import { isFilesClass, type Parameters, SWITCH_TO_FILES } from '#backups/storage/formats.ts';
+import { FILES_CLASS, isFilesClass, type Parameters, SWITCH_TO_FILES } from '#backups/storage/formats.ts';
 import { keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { CLAIM } from '#core/object/resource.ts';
 import { listed } from '#core/text/plural.ts';
 import { forbiddenJobsProblem, forbidsJobsIn, schedulerFor } from '#health/next-run/scheduler.ts';
-import { type Choice, FILES_CLASS, type Refusal, type SuggestInput } from './suggestion.ts';
+import type { Choice, Refusal, SuggestInput } from './suggestion.ts';
 
 function entryOf({ className, application }: Choice, { inventory }: SuggestInput): Resolution {
   return resolveBackupClass(inventory.referents.find(BACKUP_CLASS, '', className), application);

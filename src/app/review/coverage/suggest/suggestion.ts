@@ -8,8 +8,6 @@ import type { UnrenderedInput } from '#review/coverage/unrendered.ts';
 /** The label of each suggested Plan, so that `run -l` can select them. */
 export const SUGGESTED_LABELS = { backup: 'nightly' } as const;
 
-export { FILES_CLASS } from '#backups/storage/formats.ts';
-
 export const EXEMPT = 'annotate it with minutehand.dev/backup: exempt';
 export const RENDER = 'repeat this command on the cluster, or on the repository with --repo and --fetch';
 
