@@ -13,6 +13,9 @@ const PAGES = 8 << 20;
 /**
  * `tables` compacts as LevelDB does. `pair` appends a record and then its index. `mapped` writes a counter through mmap
  * to its start and then to its end, which changes no time. A large quiet file lies between the two files of a store.
+ *
+ * A moment needs a pause in which the dump can read the busy files twice. The pauses start at 20 ms and grow, so that
+ * a slow machine also finds a moment within the dump's minute.
  */
 const WRITER = `
 import itertools, mmap, os, time
@@ -34,21 +37,22 @@ for n in itertools.count(1):
   pages[:4] = n.to_bytes(4, 'big')
   pages[-4:] = n.to_bytes(4, 'big')
   if n == 1: print('ready', flush=True)
-  time.sleep(0.02)`;
+  time.sleep(0.02 * 1.02 ** n)`;
 
 describeWith(['tar', 'zstd', 'python3'], 'busy stores', async () => {
   const { directory } = await suiteResources();
   const steps = await filesSteps(directory);
 
-  test('each directory is stored as it was at one moment', async () => {
-    const claim = await directory();
-    const writer = execa('python3', ['-c', WRITER], { cwd: claim, reject: false });
-    onTestFinished(async () => {
-      writer.kill();
-      await writer;
-    });
-    await Promise.race([once(writer.stdout, 'data'), writer.then(({ stderr }) => expect(stderr).toBe(''))]);
-    for (let round = 0; round < RANDOM_FACTOR; round++) {
+  test.for(Array.from({ length: RANDOM_FACTOR }, (_, index) => index + 1))(
+    'each directory is stored as it was at one moment, round %i',
+    async () => {
+      const claim = await directory();
+      const writer = execa('python3', ['-c', WRITER], { cwd: claim, reject: false });
+      onTestFinished(async () => {
+        writer.kill();
+        await writer;
+      });
+      await Promise.race([once(writer.stdout, 'data'), writer.then(({ stderr }) => expect(stderr).toBe(''))]);
       const { exitCode, message, contents, dump } = await steps.backUp(claim);
       expect(exitCode, message).toBe(0);
       expect(contents).not.toMatch(/uncertain|unchecked/);
@@ -61,6 +65,6 @@ describeWith(['tar', 'zstd', 'python3'], 'busy stores', async () => {
       );
       const pages = readFileSync(join(copy, 'mapped/pages'));
       expect([0, 1]).toContain(pages.readUInt32BE(0) - pages.readUInt32BE(PAGES - 4));
-    }
-  });
+    },
+  );
 });
