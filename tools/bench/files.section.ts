@@ -84,6 +84,7 @@ async function filesClass(
   source: string,
   target: string,
   build: NamedBuild,
+  isEncrypted: boolean,
 ): Promise<Contestant> {
   const dataOf = (template: Template): string => (template === 'template' ? source : target);
   const application = {
@@ -92,14 +93,14 @@ async function filesClass(
     format: 'files',
     root,
     path: PATH,
-    secrets: () => ({}),
+    secrets: () => (isEncrypted ? { 'backup-encryption': { PASSPHRASE: 'benchmark' } } : {}),
     dataOf,
   };
   const pods = await podsOf(application, build);
   const { peak, watch: watchWithin } = podUsage();
   const watch = (work: string): (() => void) => watchWithin(work, root);
   return {
-    subject: `the class files${build.suffix}`,
+    subject: `the class files${isEncrypted ? '' : ', unencrypted'}${build.suffix}`,
     backUp: () => cpuOf(() => pods.run('template', { watch })),
     restore: () => cpuOf(() => pods.run('restoreTemplate', { watch })),
     note: () => `artifact ${mebibytes(pods.artifactBytes())}, at most ${mebibytes(peak.memory)} of memory`,
@@ -124,7 +125,11 @@ async function measure(
     if (UNPRIVILEGED.length > 0) await execa('chown', ['-R', '65534:65534', source]);
     const contestants = [
       ...(locate('restic') ? [restic(root, source, target)] : []),
-      ...(await Promise.all(buildsWith(baseline).map((build) => filesClass(root, source, target, build)))),
+      ...(await Promise.all(
+        [true, false].flatMap((isEncrypted) =>
+          buildsWith(baseline).map((build) => filesClass(root, source, target, build, isEncrypted)),
+        ),
+      )),
     ];
     const results = await takeTurns(contestants, rounds, async (one) => {
       await execa('find', [target, '-mindepth', '1', '-delete']);

@@ -62,9 +62,10 @@ async function measure(
     await server.run('pg_dump', ['-Fc', ...options, '-f', 'dump', 'shop']);
     await copy('dump', `backups/${name}`);
   };
-  const plainRestore = async (user: string, ...options: string[]): Promise<void> => {
-    await copy('backups/plain', 'fetched');
-    await server.run('pg_restore', ['--exit-on-error', '-U', user, ...options, 'fetched']);
+  const plainRestore = async (): Promise<void> => {
+    await copy('backups/zstd', 'fetched');
+    await server.run('pg_restore', ['-U', 'app', '--clean', '--single-transaction', '-d', 'shop', 'fetched']);
+    await server.sql('ANALYZE', 'shop', 'app');
   };
   const plainBackups = {
     'pg_dump and rclone': () => plainBackup('plain'),
@@ -79,7 +80,7 @@ async function measure(
   return [
     ...backups,
     ...(await compare(server, 'restore in place', rounds, {
-      'rclone and pg_restore': () => plainRestore('app', '--clean', '--single-transaction', '-d', 'shop'),
+      'rclone, pg_restore and ANALYZE': plainRestore,
       ...subjectsOf(strategies, 'restoreTemplate', { user: 'app' }),
     })),
   ];
