@@ -256,5 +256,7 @@ export function addMountPoint(root: string, point: string): void {
   const isInNewDirectory = !existsSync(dirname(path));
   mkdirSync(point.includes('.') ? dirname(path) : path, { recursive: true });
   if (point.includes('.')) writeFileSync(path, '');
+  // A default ACL can close the new directory, and the application could then not reach its own mount.
+  if (isInNewDirectory) chmodSync(dirname(path), 0o755);
   for (const one of [path, ...(isInNewDirectory ? [dirname(path)] : [])]) lutimesSync(one, 0, 0);
 }
