@@ -193,10 +193,14 @@ export async function describeMysql(format: Format) {
     expect(await shop.state()).toEqual(old);
   });
 
-  test('a missing definer without rights is named before any change', async () => {
+  test('a missing definer without rights is created from a Backup of all databases, and otherwise named before any change', async () => {
     const shop = await given(
       'CREATE USER other; CREATE DEFINER = other TRIGGER audit AFTER DELETE ON orders FOR EACH ROW DO 0',
     );
+    await shop.backUp();
+    await shop.sql('DROP DATABASE shop; DROP USER other');
+    await shop.restoresExactly();
+    await shop.use({ parameters: { databases: 'shop' } });
     await shop.backUp();
     await shop.sql('DROP DATABASE shop; DROP USER other');
     await shop.refuses('CREATE USER for `other`@`%`');

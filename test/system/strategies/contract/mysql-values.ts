@@ -53,7 +53,7 @@ export async function expectOneMoment(sql: Sql): Promise<void> {
 const KEYS = {
   numbered: ['k int PRIMARY KEY', '-n'],
   named: ['k varchar(40) PRIMARY KEY', String.raw`concat(n, 'é''", (\t\r\n\\n', char(26), ');')`],
-  hashed: ['k binary(16) PRIMARY KEY', 'unhex(md5(n))'],
+  hashed: ['k binary(16) PRIMARY KEY', 'left(unhex(sha2(n, 256)), 16)'],
   paired: [
     'k timestamp(3) NOT NULL, d decimal(5, 2) DEFAULT 1.5, PRIMARY KEY (d, k)',
     'from_unixtime(1e9 + n)',
