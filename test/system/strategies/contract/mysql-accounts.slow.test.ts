@@ -133,50 +133,52 @@ async function define(format: Format) {
     expect(await fresh.sql('SHOW GRANTS FOR clerk')).not.toContain('staff');
   });
 
-  test.runIf(format === 'mariadb')('a grant to PUBLIC is printed, and its readers come back', async () => {
-    const { site } = await given('GRANT SELECT ON shop.* TO PUBLIC');
-    await source.sql('REVOKE SELECT ON shop.* FROM PUBLIC');
-    expect((await site.restoreNewest({ database: 'shop' })).message).toContain(
-      'need: GRANT SELECT ON `shop`.* TO PUBLIC;',
-    );
-    expect(await users()).toMatch(/^(?!.*PUBLIC).*stranger/s);
-  });
+  if (format === 'mariadb')
+    test('a grant to PUBLIC is printed, and its readers come back', async () => {
+      const { site } = await given('GRANT SELECT ON shop.* TO PUBLIC');
+      await source.sql('REVOKE SELECT ON shop.* FROM PUBLIC');
+      expect((await site.restoreNewest({ database: 'shop' })).message).toContain(
+        'need: GRANT SELECT ON `shop`.* TO PUBLIC;',
+      );
+      expect(await users()).toMatch(/^(?!.*PUBLIC).*stranger/s);
+    });
 
   // DENY needs MariaDB 13.1, so a client stands in for that server: it shows these lines, and can accept a DENY.
-  test.runIf(format === 'mariadb').each([
-    ['its own DENY that the server accepts', '`wiki`@`%`', true, []],
-    ['its own DENY that the server rejects', '`wiki`@`%`', false, ['wiki']],
-    ["a rejected DENY of its role's role", '`readers`', false, ['clerk']],
-  ])('with %s, a new account is open only if it has the DENY', async (_, grantee, isAccepted, locked) => {
-    const { site, on } = await given();
-    const [bin, denial] = [await resources.directory(), `DENY SELECT ON \`shop\`.\`orders\` TO ${grantee}`];
-    const use = async (server: Server, command: string) => {
-      await writeFile(join(bin, 'mariadb'), `#!/bin/bash\nset -o pipefail; PATH=${path}\n${command}`, {
-        mode: 0o755,
-      });
-      await site.use({ ...on(server), image: { path: `${bin}:${path}` } });
-    };
-    await use(
-      source,
-      `mariadb "$@" | sed -u '/^GRANT USAGE ON ... TO ${grantee}/a ${denial}\\nTHROTTLE 5 IDENTIFIED BY x'`,
-    );
-    succeeds(await site.take());
-    await use(
-      fresh,
-      isAccepted
-        ? `exec mariadb "$@" < <(while IFS= read -r line; do
+  if (format === 'mariadb')
+    test.each([
+      ['its own DENY that the server accepts', '`wiki`@`%`', true, []],
+      ['its own DENY that the server rejects', '`wiki`@`%`', false, ['wiki']],
+      ["a rejected DENY of its role's role", '`readers`', false, ['clerk']],
+    ])('with %s, a new account is open only if it has the DENY', async (_, grantee, isAccepted, locked) => {
+      const { site, on } = await given();
+      const [bin, denial] = [await resources.directory(), `DENY SELECT ON \`shop\`.\`orders\` TO ${grantee}`];
+      const use = async (server: Server, command: string) => {
+        await writeFile(join(bin, 'mariadb'), `#!/bin/bash\nset -o pipefail; PATH=${path}\n${command}`, {
+          mode: 0o755,
+        });
+        await site.use({ ...on(server), image: { path: `${bin}:${path}` } });
+      };
+      await use(
+        source,
+        `mariadb "$@" | sed -u '/^GRANT USAGE ON ... TO ${grantee}/a ${denial}\\nTHROTTLE 5 IDENTIFIED BY x'`,
+      );
+      succeeds(await site.take());
+      await use(
+        fresh,
+        isAccepted
+          ? `exec mariadb "$@" < <(while IFS= read -r line; do
       if [[ $line = DENY* ]]; then echo "$line" >>${bin}/run; else printf '%s\\n' "$line"; fi; done; printf %s "$line")`
-        : 'exec mariadb "$@"',
-    );
-    const { ok, message } = await site.restoreNewest();
-    expect(ok, message).toBe(true);
-    expect(message).toContain('THROTTLE 5 ...;');
-    const found = await fresh.sql(`SELECT user FROM mysql.global_priv
+          : 'exec mariadb "$@"',
+      );
+      const { ok, message } = await site.restoreNewest();
+      expect(ok, message).toBe(true);
+      expect(message).toContain('THROTTLE 5 ...;');
+      const found = await fresh.sql(`SELECT user FROM mysql.global_priv
       WHERE user IN ('wiki', 'clerk') AND json_extract(priv, '$.account_locked') = true`);
-    expect(found).toBe(locked.join());
-    if (isAccepted) expect(readFileSync(join(bin, 'run'), 'utf8')).toBe(`${denial};\n`);
-    else expect(message).toContain(`Run: ${denial}; ALTER USER \`${found}\`@\`%\` ACCOUNT UNLOCK;`);
-  });
+      expect(found).toBe(locked.join());
+      if (isAccepted) expect(readFileSync(join(bin, 'run'), 'utf8')).toBe(`${denial};\n`);
+      else expect(message).toContain(`Run: ${denial}; ALTER USER \`${found}\`@\`%\` ACCOUNT UNLOCK;`);
+    });
 
   test('a login that may not create accounts gets their statements', async () => {
     const { site } = await given(
