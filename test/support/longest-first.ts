@@ -3,7 +3,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 /** The files and directories whose tests use the most CPU time, or wait for minutes, in the order in which they start. */
 const LONG = [
   /\/cluster\/(?:disaster|bad-day|soak)\//,
-  /\/(?:faults|oracle)\.(?:slow\.)?test\.ts$/,
+  /\/(?:faults|oracle|slot-invariants)\.(?:slow\.)?test\.ts$/,
   /\/compatibility\/(?:backups|classes|usage)\./,
   /\/strategies\/(?:contract\/|layouts\/|storage\.|redis|postgres[.-])/,
   /\/cluster\/(?:chart-life\/|health\/health\.|handover|two-writers)/,
